@@ -1,5 +1,6 @@
 package io.barrel.p2p.delivery;
 
+import io.barrel.p2p.memory.FairQueue;
 import io.barrel.p2p.messaging.Delivery;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
@@ -46,8 +47,8 @@ final class Inboxes {
     /** How many open inboxes have messages that other handlers wait for. Used by the loop only. */
     private int awaitedInboxes;
 
-    /** Inboxes that wait for a thread. */
-    private final Queue<Inbox> ready = new ConcurrentLinkedQueue<>();
+    /** Inboxes that wait for a thread. A conversation whose messages have an inbox each gets no more turns than another. */
+    private final FairQueue<Inbox> ready = new FairQueue<>(inbox -> inbox.conversation);
 
     /** How many tasks the executor has beyond the inboxes in {@link #ready}, because another thread has taken theirs. */
     private final AtomicInteger spare = new AtomicInteger();
@@ -131,8 +132,8 @@ final class Inboxes {
         if (!possible || !allWait()) {
             return;
         }
-        Inbox next = ready.stream().filter(inbox -> inbox.awaited).findFirst().orElse(null);
-        if (next == null || !ready.remove(next)) {
+        Inbox next = ready.poll(inbox -> inbox.awaited);
+        if (next == null) {
             return;
         }
         relieving = true;
@@ -198,7 +199,7 @@ final class Inboxes {
     }
 
     private Inbox inbox(Delivery delivery, boolean first) {
-        Inbox inbox = open.computeIfAbsent(delivery.queue(), queue -> new Inbox());
+        Inbox inbox = open.computeIfAbsent(delivery.queue(), queue -> new Inbox(delivery.conversation()));
         if (first) {
             handling.add(delivery.messages());
             inbox.undone++;
@@ -237,6 +238,7 @@ final class Inboxes {
     /** The messages of one conversation, or one that its handler takes out of order. */
     private final class Inbox {
 
+        private final Object conversation;
         private final Queue<Delivery> waiting = new ConcurrentLinkedQueue<>();
         private final AtomicInteger size = new AtomicInteger();
 
@@ -251,6 +253,10 @@ final class Inboxes {
 
         /** Until when it has its thread, if others wait for one. Used by that thread only. */
         private long turnEnds;
+
+        Inbox(Object conversation) {
+            this.conversation = conversation;
+        }
 
         void add(Delivery delivery) {
             if (!awaited && delivery.depth() > 0) {

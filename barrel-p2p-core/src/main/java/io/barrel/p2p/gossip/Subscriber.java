@@ -3,8 +3,6 @@ package io.barrel.p2p.gossip;
 import io.barrel.p2p.memory.Budget;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -39,7 +37,7 @@ final class Subscriber {
     private final LongAdder lost;
     private final Deque<Waiting> queue = new ArrayDeque<>();
     private final LongSupplier clock;
-    private final Supplier<Executor> executor;
+    private final Supplier<ListenerTurns> turns;
     private final Budget memory;
     private long bytes;
     private long missed;
@@ -50,15 +48,34 @@ final class Subscriber {
     private long quietUntil = Long.MIN_VALUE;
 
     /** Calls the listener for what is queued. A task that has not begun may be replaced by one on another executor. */
-    private final class Task implements Runnable {
+    private final class Task implements ListenerTurns.Turn {
 
         private final long since = clock.getAsLong();
         private boolean begun;
 
         @Override
+        public String topic() {
+            return topic;
+        }
+
+        @Override
+        public void refused() {
+            abandon(this);
+        }
+
+        @Override
         public void run() {
-            if (begin(this)) {
+            if (!begin(this)) {
+                return;
+            }
+            try {
                 drain();
+            } catch (OutOfMemoryError e) {
+                // The node starts again, and then replaces this task.
+                synchronized (Subscriber.this) {
+                    begun = false;
+                }
+                throw e;
             }
         }
     }
@@ -72,14 +89,14 @@ final class Subscriber {
             GossipConfig config,
             LongAdder lost,
             LongSupplier clock,
-            Supplier<Executor> executor,
+            Supplier<ListenerTurns> turns,
             Budget memory) {
         this.topic = topic;
         this.listener = listener;
         this.config = config;
         this.lost = lost;
         this.clock = clock;
-        this.executor = executor;
+        this.turns = turns;
         this.memory = memory;
     }
 
@@ -157,12 +174,7 @@ final class Subscriber {
     }
 
     private void run(Task next) {
-        try {
-            executor.get().execute(next);
-        } catch (RejectedExecutionException e) {
-            // The node stops, or too many subscribers wait for a thread.
-            abandon(next);
-        }
+        turns.get().add(next);
     }
 
     private synchronized void abandon(Task rejected) {

@@ -29,7 +29,7 @@ public final class Subscribers {
     /** The newest broadcasts that were delivered. The machine, which recognizes copies, forgets them at a restart. */
     private final Set<MessageId> delivered = new LinkedHashSet<>();
 
-    private volatile Executor executor = task -> {};
+    private volatile ListenerTurns turns = new ListenerTurns(task -> {});
 
     /**
      * Creates it without subscribers.
@@ -51,14 +51,14 @@ public final class Subscribers {
      * which may have been shut down, runs on the new one.
      */
     public void runOn(Executor newExecutor) {
-        executor = newExecutor;
+        turns = new ListenerTurns(newExecutor);
         byTopic.values().forEach(subscribers -> subscribers.forEach(Subscriber::restart));
     }
 
     /** As {@link Gossip#subscribe}. */
     public Subscription subscribe(String topic, GossipListener listener) {
         Topics.requireUserTopic(topic);
-        Subscriber subscriber = new Subscriber(topic, listener, config, lost, clock, () -> executor, memory);
+        Subscriber subscriber = new Subscriber(topic, listener, config, lost, clock, () -> turns, memory);
         // Inside the lock of the map: the last subscription of the topic may end at the same time and remove the list.
         byTopic.compute(topic, (key, others) -> {
             List<Subscriber> subscribers = others == null ? new CopyOnWriteArrayList<>() : others;

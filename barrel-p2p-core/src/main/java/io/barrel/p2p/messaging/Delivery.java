@@ -207,6 +207,11 @@ public final class Delivery {
         return ordered ? conversation : this;
     }
 
+    /** Equal for the messages of one sender to one address. */
+    public Object conversation() {
+        return conversation;
+    }
+
     /** Its handler takes it at any time. Called before it is queued. */
     public void leaveOrder() {
         ordered = false;

@@ -1,6 +1,7 @@
 package io.barrel.p2p.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.barrel.p2p.discovery.LogCapture;
@@ -10,7 +11,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 class SubscribersTests {
@@ -381,5 +384,41 @@ class SubscribersTests {
         for (String topic : List.of("", "barrel_p2p:roster")) {
             assertThatIllegalArgumentException().isThrownBy(() -> subscribers.subscribe(topic, DEAF));
         }
+    }
+
+    @Test
+    void listenerGoesOnAfterTheRestartThatFollowsAWantOfMemory() {
+        AtomicBoolean exhausted = new AtomicBoolean();
+        LongSupplier clock = () -> {
+            if (exhausted.getAndSet(false)) {
+                throw new OutOfMemoryError("of the test");
+            }
+            return now;
+        };
+        Subscribers subscribers = new Subscribers(GossipConfig.DEFAULT, lost, clock, memory);
+        subscribers.runOn(tasks);
+        subscribers.subscribe("t", recorder);
+        deliver(subscribers, "a");
+        exhausted.set(true);
+        assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(tasks::runAll);
+
+        subscribers.runOn(tasks);
+        tasks.runAll();
+
+        assertThat(recorder.told).containsExactly("a");
+    }
+
+    @Test
+    void topicWithManyListenersGetsNoMoreTurnsThanAnother() {
+        Subscribers subscribers = subscribers(GossipConfig.DEFAULT);
+        for (String topic : List.of("t", "t", "t", "other")) {
+            subscribers.subscribe(topic, broadcast -> recorder.told.add(topic));
+        }
+        deliver(subscribers, "a");
+        deliver(subscribers, broadcast("other", "x"));
+
+        tasks.runAll();
+
+        assertThat(recorder.told).containsExactly("t", "other", "t", "t");
     }
 }
