@@ -206,7 +206,7 @@ final class NodeAssembly {
                 revocations,
                 random);
         NodeSettings settings = settings(self, incarnation, trust);
-        UserThreads threads = new UserThreads(runtime, config.threads(), settings);
+        UserThreads threads = new UserThreads(runtime, config.threads(), settings, outOfMemory);
         EventDispatcher events = new EventDispatcher(threads.events, listeners, statistics.eventsDropped());
         NodeEngine engine = new NodeEngine(new NodeParts(
                 settings,

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a node again when there was no memory for a task of its loop: part of the task may have been done, and nothing would do the rest.
+ * Starts a node again when there was no memory for a task of its loop, or for its own work on a thread of the application: part of the task may have been done, and nothing would do the rest.
  * Created when the node starts, because there may be no memory for it later.
  */
 final class OutOfMemoryRestart implements Consumer<OutOfMemoryError> {
@@ -21,7 +21,6 @@ final class OutOfMemoryRestart implements Consumer<OutOfMemoryError> {
     private final Thread thread;
     private volatile @Nullable OutOfMemoryError cause;
 
-    /** Used by the loop only. */
     private boolean begun;
 
     /**
@@ -36,11 +35,11 @@ final class OutOfMemoryRestart implements Consumer<OutOfMemoryError> {
     }
 
     /**
-     * Begins the restart, unless it has begun. On the loop, which stands still while the system has no memory for a thread, so that the node does
+     * Begins the restart, unless it has begun. The calling thread stands still while the system has no memory for a thread, so that the node does
      * nothing with what it has left.
      */
     @Override
-    public void accept(OutOfMemoryError error) {
+    public synchronized void accept(OutOfMemoryError error) {
         while (!begun) {
             try {
                 cause = error;

@@ -42,7 +42,7 @@ public final class QuicRuntime implements NodeRuntime {
                 });
     }
 
-    private static Thread daemon(Runnable task) {
+    static Thread daemon(Runnable task) {
         Thread thread = new Thread(task);
         thread.setDaemon(true);
         return thread;

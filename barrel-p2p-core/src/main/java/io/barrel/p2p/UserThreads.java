@@ -8,6 +8,7 @@ import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.stream.StreamConfig;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The threads that run code of the application, from a start of the node to its stop. The engine ends them. */
@@ -41,7 +42,7 @@ final class UserThreads {
     private static final int REPLY_TASKS = 65_536;
 
     private final NodeRuntime runtime;
-    private final @Nullable ThreadFactory factory;
+    private final ThreadFactory factory;
     private final String prefix;
 
     /** Calls listeners to events, one after the other. */
@@ -74,11 +75,24 @@ final class UserThreads {
     /**
      * Creates them.
      *
-     * @param factory the application's choice; null for threads of the runtime
+     * @param factory the application's choice; null for daemon threads
+     * @param outOfMemory is told if a task ends for want of memory. What the application throws is caught before, so the node's own work was cut
+     *     short, and what waits behind it would wait for ever
      */
-    UserThreads(NodeRuntime runtime, @Nullable ThreadFactory factory, NodeSettings node) {
+    UserThreads(
+            NodeRuntime runtime,
+            @Nullable ThreadFactory factory,
+            NodeSettings node,
+            Consumer<OutOfMemoryError> outOfMemory) {
         this.runtime = runtime;
-        this.factory = factory;
+        ThreadFactory chosen = factory == null ? QuicRuntime::daemon : factory;
+        this.factory = worker -> chosen.newThread(() -> {
+            try {
+                worker.run();
+            } catch (OutOfMemoryError e) {
+                outOfMemory.accept(e);
+            }
+        });
         this.prefix = "barrel-p2p-" + node.self().address().port() + "-";
         this.events = executor("events", 1, EventDispatcher.CAPACITY);
         this.gossip = executor("gossip", node.gossip().listenerThreads(), GOSSIP_TASKS);

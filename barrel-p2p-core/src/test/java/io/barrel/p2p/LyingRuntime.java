@@ -17,11 +17,13 @@ import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeoutException;
@@ -37,6 +39,8 @@ final class LyingRuntime implements NodeRuntime {
 
     /** Two to the same peer for a moment, if both nodes have dialled. Either of them may stay. */
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
+
+    private final Map<String, ExecutorService> executors = new ConcurrentHashMap<>();
 
     private volatile @Nullable Loop loop;
 
@@ -75,6 +79,12 @@ final class LyingRuntime implements NodeRuntime {
         of.execute(task);
     }
 
+    /** Runs a task on the loop, or on the threads with a purpose such as {@code handlers}. */
+    void on(String purpose, Runnable task) {
+        Executor executor = executors.get(purpose);
+        (executor == null ? (Executor) this::onLoop : executor).execute(task);
+    }
+
     @Override
     public BoundTransport bind(TransportConfig config) {
         BoundTransport bound = honest.bind(config);
@@ -86,7 +96,9 @@ final class LyingRuntime implements NodeRuntime {
 
     @Override
     public ExecutorService executor(String name, int threads, int capacity, @Nullable ThreadFactory factory) {
-        return honest.executor(name, threads, capacity, factory);
+        ExecutorService executor = honest.executor(name, threads, capacity, factory);
+        executors.put(name.substring(name.lastIndexOf('-') + 1), executor);
+        return executor;
     }
 
     @Override

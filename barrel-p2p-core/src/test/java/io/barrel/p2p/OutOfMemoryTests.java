@@ -19,16 +19,19 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that has no memory for a task of its loop. */
+/** A node that has no memory for its own work. */
 class OutOfMemoryTests extends LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final LyingRuntime runtime = new LyingRuntime();
 
-    @Test
-    void startsAgainWithAllThatTheApplicationHasRegistered() {
+    @ParameterizedTest
+    @ValueSource(strings = {"loop", "handlers"})
+    void startsAgainWithAllThatTheApplicationHasRegistered(String thread) {
         LocalNode other = start("other");
         try (BarrelP2p exhausted = BarrelP2p.create(config(List.of(other.contact())), runtime)) {
             exhausted.services().register("prices", Map.of(), MessageHandler.replying(message -> message.payload()));
@@ -36,7 +39,7 @@ class OutOfMemoryTests extends LocalNodesTest {
             awaitService(other);
             long life = exhausted.node().orElseThrow().incarnation();
 
-            exhaust();
+            exhaust(thread);
 
             await().atMost(PATIENCE)
                     .until(() -> exhausted
@@ -61,7 +64,7 @@ class OutOfMemoryTests extends LocalNodesTest {
             exhausted.evictions().listen("prices", new NoCache());
             exhausted.start();
 
-            exhaust();
+            exhaust("loop");
 
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(log.messages(Level.ERROR))
@@ -111,8 +114,8 @@ class OutOfMemoryTests extends LocalNodesTest {
                 .build();
     }
 
-    private void exhaust() {
-        runtime.onLoop(() -> {
+    private void exhaust(String thread) {
+        runtime.on(thread, () -> {
             throw new OutOfMemoryError("of the test");
         });
     }
