@@ -136,7 +136,7 @@ public final class FileTrustStore implements TrustStore {
     private Pin put(Pin pin) {
         NodeId node = pin.node();
         try {
-            directory.put(pin, pins.values());
+            directory.put(pin, pins);
         } catch (IOException e) {
             throw new UncheckedIOException("The pin of " + node + " could not be written: " + e.getMessage(), e);
         }
@@ -197,7 +197,7 @@ public final class FileTrustStore implements TrustStore {
             return false;
         }
         try {
-            directory.remove(node, pins.values());
+            directory.remove(node, pins);
         } catch (IOException e) {
             throw new UncheckedIOException("The pin of " + node + " could not be removed: " + e.getMessage(), e);
         }

@@ -164,7 +164,7 @@ final class PinDirectory {
      * @param before the present pins
      * @throws IOException if that failed; the pins before stay
      */
-    void put(Pin pin, Collection<Pin> before) throws IOException {
+    void put(Pin pin, Map<NodeId, Pin> before) throws IOException {
         Path file = fileOf(pin.node());
         Entry old = pinned(pin.node(), before);
         settle(file, old);
@@ -177,12 +177,12 @@ final class PinDirectory {
                 indexLength += line.length;
                 added++;
             } else {
-                List<Pin> after = without(pin.node(), before);
+                List<Pin> after = without(pin.node(), before.values());
                 after.add(pin);
                 save(after);
             }
         } catch (IOException e) {
-            takeBack(e, file, before);
+            takeBack(e, file, before.values());
             throw e;
         }
         try {
@@ -227,13 +227,13 @@ final class PinDirectory {
      *
      * @param before the present pins, including that one
      */
-    void remove(NodeId node, Collection<Pin> before) throws IOException {
+    void remove(NodeId node, Map<NodeId, Pin> before) throws IOException {
         Path file = fileOf(node);
         settle(file, pinned(node, before));
         files.delete(file);
         files.forceDirectory(file);
         try {
-            save(without(node, before));
+            save(without(node, before.values()));
         } catch (IOException e) {
             log.atWarn()
                     .setCause(e)
@@ -322,13 +322,9 @@ final class PinDirectory {
         return rest;
     }
 
-    private static @Nullable Entry pinned(NodeId node, Collection<Pin> pins) {
-        for (Pin pin : pins) {
-            if (pin.node().equals(node)) {
-                return Entry.of(pin);
-            }
-        }
-        return null;
+    private static @Nullable Entry pinned(NodeId node, Map<NodeId, Pin> pins) {
+        Pin pin = pins.get(node);
+        return pin == null ? null : Entry.of(pin);
     }
 
     /** The name of the file that keeps the key of that node. */
