@@ -36,6 +36,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Messages between whole nodes over real QUIC on loopback. */
 class MessagingTests extends LocalNodesTest {
@@ -484,5 +486,26 @@ class MessagingTests extends LocalNodesTest {
         assertThatIllegalStateException().isThrownBy(() -> messaging.handle("x", echo));
         first.close();
         messaging.handle("x", echo).close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 100_000, Messaging.MAX_PAYLOAD})
+    void payloadMayBeChangedAsSoonAsTheCallHasReturned(int size) {
+        two();
+        List<Integer> handled = new CopyOnWriteArrayList<>();
+        nodes.get(1).p2p.messaging().handle("x", MessageHandler.replying(message -> {
+            handled.add(message.payload().getInt(size - Integer.BYTES));
+            return ByteBuffer.allocate(0);
+        }));
+        ByteBuffer payload = ByteBuffer.allocate(size);
+
+        caller().send(nodes.get(1).name, "x", payload.putInt(size - Integer.BYTES, 1));
+        CompletionStage<ByteBuffer> reply =
+                caller().request(nodes.get(1).name, "x", payload.putInt(size - Integer.BYTES, 2), TIMEOUT);
+        payload.putInt(size - Integer.BYTES, 3);
+
+        assertThat(reply).succeedsWithin(PATIENCE);
+        assertThat(handled).containsExactly(1, 2);
+        assertThat(payload.position()).isZero();
     }
 }

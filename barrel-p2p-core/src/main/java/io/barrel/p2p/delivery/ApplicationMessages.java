@@ -74,7 +74,7 @@ public final class ApplicationMessages {
         this.inboxes = new Inboxes(parts, input -> requests.post(() -> feed(input)), loop::now);
     }
 
-    /** Sends a message. Any thread; the payload must not be changed any more. */
+    /** Sends a message. Any thread. The payload is copied once the limit has room for it. */
     public CompletableFuture<ByteBuffer> submit(
             NodeId to,
             String address,
@@ -84,16 +84,24 @@ public final class ApplicationMessages {
             long timeoutMillis) {
         int size = Memory.OBJECTS + payload.remaining() + (context.isEmpty() ? 0 : Bounds.bytes(context));
         boolean mayShare = !wantsReply && context.isEmpty() && Run.fits(1, payload.remaining());
-        if (mayShare && Handling.current() == null) {
-            Cast cast = new Cast(payload, size);
-            if (limit.take(size) == null) {
-                return casts.send(to, address, cast, timeoutMillis);
-            }
+        if (mayShare && Handling.current() == null && limit.take(size) == null) {
+            return casts.send(to, address, cast(payload, size), timeoutMillis);
         }
         CompletableFuture<ByteBuffer> future = requests.submit(
                 limit, size, new MessageCall(this, to, address, payload, context, wantsReply, timeoutMillis));
         casts.passed(to, address);
         return future;
+    }
+
+    private Cast cast(ByteBuffer payload, int size) {
+        try {
+            byte[] copy = new byte[payload.remaining()];
+            payload.get(payload.position(), copy);
+            return new Cast(copy, size);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            limit.giveBack(1, size);
+            throw e;
+        }
     }
 
     /** Sends messages that go together. On the loop. */

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** A small message without a reply, and the future that tells when it has arrived. */
 final class Cast extends AwaitedFuture<ByteBuffer> {
 
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+    private static final byte[] NOTHING = {};
 
     /** What it takes of the limits, in bytes. */
     final int size;
 
-    private ByteBuffer payload;
+    private byte[] payload;
 
     /** The one before it in a run, until the loop takes them; then the one after it. */
     private @Nullable Cast neighbour;
@@ -24,7 +24,7 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
     /** The sum of their payloads. */
     private int bytes;
 
-    Cast(ByteBuffer payload, int size) {
+    Cast(byte[] payload, int size) {
         super(0);
         this.payload = payload;
         this.size = size;
@@ -34,7 +34,7 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
     boolean follow(@Nullable Cast last) {
         neighbour = last;
         count = last == null ? 1 : last.count + 1;
-        bytes = (last == null ? 0 : last.bytes) + payload.remaining();
+        bytes = (last == null ? 0 : last.bytes) + payload.length;
         return Run.fits(count, bytes);
     }
 
@@ -72,8 +72,8 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
     }
 
     /** Gives the payload away, because the application may keep this future. */
-    ByteBuffer takePayload() {
-        ByteBuffer taken = payload;
+    byte[] takePayload() {
+        byte[] taken = payload;
         payload = NOTHING;
         return taken;
     }

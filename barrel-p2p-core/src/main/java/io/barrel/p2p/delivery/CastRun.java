@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class CastRun extends LoopTask {
 
     /** In place of the last message when the loop has taken them. */
-    private static final Cast TAKEN = new Cast(ByteBuffer.allocate(0), 0);
+    private static final Cast TAKEN = new Cast(new byte[0], 0);
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -201,9 +201,9 @@ final class CastRun extends LoopTask {
 
     private ByteBuffer payload() {
         if (count == 1 && first != null) {
-            return first.takePayload();
+            return ByteBuffer.wrap(first.takePayload());
         }
-        List<ByteBuffer> payloads = new ArrayList<>(count);
+        List<byte[]> payloads = new ArrayList<>(count);
         for (Cast cast = first; cast != null; cast = cast.next()) {
             payloads.add(cast.takePayload());
         }

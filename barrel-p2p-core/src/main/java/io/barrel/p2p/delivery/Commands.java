@@ -24,8 +24,14 @@ public final class Commands {
     /** How many commands may be under way. */
     static final int MOST = 65_536;
 
-    /** How many are carried out before other work of the loop has its turn. Together they take about a millisecond. */
+    /** How many are carried out before other work of the loop has its turn, at most. */
     static final int TURN = 16;
+
+    /** At least so many are: each portion is a broadcast. */
+    private static final int FEWEST = 4;
+
+    /** If a portion takes longer, as while the JVM has not compiled the code, the next is half as large. In microseconds. */
+    private static final long LONGEST_MICROS = 1_000;
 
     private final NodeId self;
     private final Requests requests;
@@ -36,10 +42,15 @@ public final class Commands {
     private final Loop loop;
 
     /** Those that were not carried out yet, because too many came at once. */
-    private final Deque<Command> held = new ArrayDeque<>();
+    private final Deque<Held> held = new ArrayDeque<>();
 
     /** How many were carried out in this turn of the loop. */
     private int taken;
+
+    /** How many of those that are held are carried out in the next turn. */
+    private int portion = TURN;
+
+    private record Held(Command command, Request<Answer> request) {}
 
     /**
      * Creates it without commands.
@@ -66,24 +77,22 @@ public final class Commands {
                 command.mustBeTaken() ? own : limit,
                 command.size() == 0 ? 0 : Memory.OBJECTS + command.size(),
                 Request.Task.of(
-                        request -> {
-                            waiting.put(command, request);
-                            begin(command);
-                        },
+                        request -> begin(command, request),
                         full -> new IllegalStateException(
                                 self + " cannot take a change: " + full + ", try again later"),
                         () -> new IllegalStateException(self + " stopped")));
     }
 
-    private void begin(Command command) {
+    private void begin(Command command, Request<Answer> request) {
         if (taken == 0) {
             loop.schedule(this::nextTurn, 0);
         }
         if (taken < TURN) {
             taken++;
+            waiting.put(command, request);
             machine.accept(new NodeInput.Told(command));
         } else {
-            held.add(command);
+            held.add(new Held(command, request));
         }
     }
 
@@ -92,15 +101,20 @@ public final class Commands {
         if (!held.isEmpty()) {
             loop.schedule(this::nextTurn, 0);
             taken = TURN;
+            long begun = loop.nowMicros();
             proceed();
+            boolean slow = loop.nowMicros() - begun > LONGEST_MICROS;
+            portion = slow ? Math.max(FEWEST, portion / 2) : Math.min(TURN, portion + 1);
         }
     }
 
     /** Carries out some that were held, together, so that the other nodes get them in one broadcast. */
     private void proceed() {
         List<Command> next = new ArrayList<>();
-        while (next.size() < TURN && !held.isEmpty()) {
-            next.add(held.remove());
+        while (next.size() < portion && !held.isEmpty()) {
+            Held first = held.remove();
+            waiting.put(first.command(), first.request());
+            next.add(first.command());
         }
         machine.accept(new NodeInput.Told(next));
     }

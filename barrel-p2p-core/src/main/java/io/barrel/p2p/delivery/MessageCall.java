@@ -31,6 +31,11 @@ final class MessageCall extends ApplicationCall implements Request.Task<ByteBuff
     }
 
     @Override
+    public void admitted() {
+        copyPayload();
+    }
+
+    @Override
     public void begin(Request<ByteBuffer> begun) {
         request = begun;
         messages.feed(new ExchangeInput.Submit(this));

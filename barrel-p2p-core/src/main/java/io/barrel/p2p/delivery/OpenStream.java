@@ -17,7 +17,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 /** An open stream, and the calls of the application that wait for it. On the loop, except for the methods of {@link StreamLine}. */
 final class OpenStream implements StreamLine {
@@ -99,15 +98,12 @@ final class OpenStream implements StreamLine {
     @Override
     public CompletableFuture<Void> write(ByteBuffer content) {
         List<Chunk> chunks = state.chunks(content);
-        return call(content.remaining(), request -> {
-            state.write(chunks, party.now());
-            writing.add(request);
-        });
+        return call(content.remaining(), writing, () -> state.write(chunks, party.now()));
     }
 
     @Override
     public CompletableFuture<List<ByteBuffer>> read() {
-        return call(0, reading::add);
+        return call(0, reading, () -> {});
     }
 
     @Override
@@ -117,27 +113,55 @@ final class OpenStream implements StreamLine {
 
     @Override
     public CompletableFuture<Void> finish() {
-        return call(0, request -> {
-            state.finish();
-            finishing.add(request);
-        });
+        return call(0, finishing, state::finish);
     }
 
-    private <T> CompletableFuture<T> call(int size, Consumer<Request<T>> begin) {
-        return requests.submit(
-                own.used() + size <= FEW_BYTES ? limit : beyond,
-                size,
-                Request.Task.of(
-                        request -> {
-                            begin.accept(request);
-                            party.changed(this);
-                        },
-                        full -> {
-                            // What is missing now must not go unnoticed.
-                            fail(StreamFailure.OVERLOADED);
-                            return failure(new StreamEnd(StreamFailure.OVERLOADED, 0, false));
-                        },
-                        () -> failure(new StreamEnd(StreamFailure.STOPPED, 0, false))));
+    private <T> CompletableFuture<T> call(int size, Deque<Request<T>> waiting, Runnable begin) {
+        return requests.submit(own.used() + size <= FEW_BYTES ? limit : beyond, size, new Call<>(size, waiting, begin));
+    }
+
+    /** A call of the application, which waits among those of its kind. */
+    private final class Call<T> implements Request.Task<T> {
+
+        private final int size;
+        private final Deque<Request<T>> waiting;
+        private final Runnable begin;
+
+        Call(int size, Deque<Request<T>> waiting, Runnable begin) {
+            this.size = size;
+            this.waiting = waiting;
+            this.begin = begin;
+        }
+
+        @Override
+        public void begin(Request<T> request) {
+            begin.run();
+            waiting.add(request);
+            party.changed(OpenStream.this);
+        }
+
+        /** What was written stays in the stream, and takes memory. */
+        @Override
+        public boolean endsWhenCancelled() {
+            return size == 0;
+        }
+
+        @Override
+        public void cancelled() {
+            waiting.removeIf(Request::isEnded);
+        }
+
+        @Override
+        public Exception refused(String full) {
+            // What is missing now must not go unnoticed.
+            fail(StreamFailure.OVERLOADED);
+            return failure(new StreamEnd(StreamFailure.OVERLOADED, 0, false));
+        }
+
+        @Override
+        public Exception stopped() {
+            return failure(new StreamEnd(StreamFailure.STOPPED, 0, false));
+        }
     }
 
     private StreamException failure(StreamEnd end) {

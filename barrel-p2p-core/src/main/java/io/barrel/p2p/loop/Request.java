@@ -26,6 +26,9 @@ public final class Request<T> extends LoopTask {
     /** What to do for a request. */
     public interface Task<T> {
 
+        /** The limit has room for it, so it may take memory. On the thread that makes the request. */
+        default void admitted() {}
+
         /** Begins the task. On the loop; if it throws, the request fails with that. */
         void begin(Request<T> request);
 
@@ -45,6 +48,11 @@ public final class Request<T> extends LoopTask {
          */
         default boolean isDetached() {
             return false;
+        }
+
+        /** Whether cancelling the future ends the request. If not, the request counts for its limit until the task ends it. */
+        default boolean endsWhenCancelled() {
+            return !isDetached();
         }
 
         /** The caller does not wait any more. On the loop. */
@@ -79,8 +87,8 @@ public final class Request<T> extends LoopTask {
      * @param size in bytes
      */
     Request(Requests requests, Task<T> task, Limit limit, int size) {
-        // The end of those that are not detached is noticed when their futures are cancelled.
-        this(requests, task, limit, size, new AwaitedFuture<>(task.isDetached() ? 0 : 1));
+        // A stage notices that the future is cancelled.
+        this(requests, task, limit, size, new AwaitedFuture<>(task.endsWhenCancelled() ? 1 : 0));
     }
 
     /**

@@ -19,10 +19,7 @@ public final class Requests {
     static final int TURN = 1_024;
 
     /** A turn ends after so many microseconds, too. */
-    static final int LONGEST_MICROS = 2_000;
-
-    /** After how many tasks it looks at the time: most take less than that does. */
-    private static final int FEW = 16;
+    static final int LONGEST_MICROS = 1_000;
 
     private final Loop loop;
     private final Completions completions;
@@ -92,13 +89,14 @@ public final class Requests {
         }
         Request<T> request;
         try {
+            task.admitted();
             request = new Request<>(this, task, limit, size);
-        } catch (OutOfMemoryError e) {
+        } catch (RuntimeException | OutOfMemoryError e) {
             limit.giveBack(size);
             throw e;
         }
         CompletableFuture<T> future = request.future();
-        if (!task.isDetached()) {
+        if (task.endsWhenCancelled()) {
             future.whenComplete((value, failure) -> {
                 if (future.isCancelled()) {
                     post(request::cancelled);
@@ -120,8 +118,9 @@ public final class Requests {
         try {
             long end = loop.nowMicros() + LONGEST_MICROS;
             Runnable next = waiting.poll();
-            for (int taken = 1; next != null; next = mayTake(taken++, end) ? waiting.poll() : null) {
+            for (int taken = 1; next != null; taken++) {
                 run(next);
+                next = taken < TURN && loop.nowMicros() < end ? waiting.poll() : null;
             }
         } finally {
             completions.end();
@@ -129,10 +128,6 @@ public final class Requests {
                 wake(true);
             }
         }
-    }
-
-    private boolean mayTake(int taken, long end) {
-        return taken < TURN && (taken % FEW > 0 || loop.nowMicros() < end);
     }
 
     private void run(Runnable task) {

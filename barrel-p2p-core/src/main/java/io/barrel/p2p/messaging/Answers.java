@@ -24,6 +24,9 @@ final class Answers {
     /** Replies up to this size are sent however much memory is taken: a failure would take as much. In bytes. */
     private static final int SMALL = 1 << 10;
 
+    /** How much may be kept for a member that is dead: it may have stood still, and ask for its replies when it goes on. In bytes. */
+    private static final long KEPT_FOR_THE_DEAD = 64 << 10;
+
     private static final String NO_MEMORY =
             "that node has no memory left for more messages: a larger heap or memory.heap-percent there allows more";
 
@@ -294,13 +297,15 @@ final class Answers {
     }
 
     /**
-     * Forgets the replies to a node that cannot be reached, once it does not wait for them any more or memory is short. Its
-     * messages are still handled.
+     * Forgets the replies to a node that cannot be reached: after a while, if it does not wait for them any more or memory is short; at once, if
+     * it is dead or has left and they take much. Its messages are still handled.
      */
     void forget(Correspondent correspondent, long now) {
-        boolean scarce = memory().used() > memory().most() / 2;
+        boolean gone = correspondent.isGone(now);
+        boolean all = (gone && memory().used() > memory().most() / 2)
+                || (correspondent.memory() > KEPT_FOR_THE_DEAD && !ports.isPresent(correspondent.node));
         for (Conversation conversation : correspondent.answering.values()) {
-            if (conversation.out.hasContent() && (scarce || now >= conversation.awaitedUntil)) {
+            if (conversation.out.hasContent() && (all || (gone && now >= conversation.awaitedUntil))) {
                 conversation.out.unheard().forEach(correspondent.heard);
                 conversation.out.forget(NOT_KEPT);
                 conversation.in.keepRefused(

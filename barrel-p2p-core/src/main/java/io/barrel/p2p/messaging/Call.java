@@ -45,7 +45,7 @@ public class Call {
     /**
      * A message.
      *
-     * @param payload must not be changed any more
+     * @param payload must not be changed any more, or not before {@link #copyPayload}
      * @param timeoutMillis how long to wait for its arrival, or for its reply
      */
     public Call(
@@ -61,7 +61,7 @@ public class Call {
     /**
      * A message that a handler sends.
      *
-     * @param payload must not be changed any more
+     * @param payload must not be changed any more, or not before {@link #copyPayload}
      * @param timeoutMillis how long to wait for its arrival, or for its reply
      * @param within the message that the handler handles; null if no handler sends this one
      */
@@ -75,8 +75,7 @@ public class Call {
             @Nullable Delivery within) {
         this.to = to;
         this.address = address;
-        this.pieces = Pieces.of(payload);
-        this.payload = pieces == null ? payload : null;
+        this.payload = payload;
         this.context = context;
         this.wantsReply = wantsReply;
         this.messages = 1;
@@ -114,6 +113,16 @@ public class Call {
     /** The address on that node. */
     public String address() {
         return address;
+    }
+
+    /** Replaces the payload by a copy, so that the caller may change its own. Before the call is submitted. */
+    protected final void copyPayload() {
+        ByteBuffer borrowed = takePayload();
+        pieces = Pieces.of(borrowed);
+        if (pieces == null) {
+            payload = ByteBuffer.allocate(borrowed.remaining())
+                    .put(0, borrowed, borrowed.position(), borrowed.remaining());
+        }
     }
 
     /** Gives the payload away, so that it is not kept in memory as long as the call. */

@@ -316,10 +316,10 @@ public final class Exchange {
         endGone();
     }
 
-    /** Forgets replies to nodes that could not be reached for some time. */
+    /** Forgets replies to nodes that cannot be reached, and looks again later at those that it keeps. */
     private void endGone() {
         for (Correspondent correspondent : correspondents.values()) {
-            if (correspondent.isGone(now)) {
+            if (correspondent.isMissed()) {
                 answers.forget(correspondent, now);
             }
             if (correspondent.isMissed()) {

@@ -18,6 +18,9 @@ public interface ExchangePorts {
     /** Whether a {@link Run} may be sent to a node. */
     boolean takesRuns(NodeId peer);
 
+    /** Whether a node is a member that is not dead and has not left. */
+    boolean isPresent(NodeId peer);
+
     /** Whether this node handles messages to an address. */
     boolean handles(String address);
 

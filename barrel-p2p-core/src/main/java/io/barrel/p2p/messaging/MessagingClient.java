@@ -70,12 +70,9 @@ public final class MessagingClient implements Messaging {
                     + " bytes, and at most " + MAX_PAYLOAD + " are allowed: send larger content in parts";
             return failed(new MessagingException(MessagingFailure.TOO_LARGE, to, address, text), wantsReply);
         }
-        ByteBuffer copy = ByteBuffer.allocate(payload.remaining())
-                .put(payload.duplicate())
-                .flip();
         Optional<? extends MessagingPort> node = running.get();
         return node.isPresent()
-                ? node.get().submit(to, address, copy, Map.copyOf(context), wantsReply, timeout)
+                ? node.get().submit(to, address, payload, Map.copyOf(context), wantsReply, timeout)
                 : notRunning(to, address, wantsReply);
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 public interface MessagingPort {
 
     /**
-     * Sends a message; see {@link Messaging}. The caller does not change the payload any more.
+     * Sends a message; see {@link Messaging}. The payload is copied before this returns, unless the message is refused.
      *
      * @return for a message without a reply, completes with null, and does not cancel it
      */

@@ -39,16 +39,14 @@ public final class Run {
     }
 
     /** Puts the contents of messages together. They stay as they are. */
-    public static ByteBuffer of(List<ByteBuffer> contents) {
+    public static ByteBuffer of(List<byte[]> contents) {
         int size = 0;
-        for (ByteBuffer content : contents) {
-            size += PREFIX + content.remaining();
+        for (byte[] content : contents) {
+            size += PREFIX + content.length;
         }
         ByteBuffer run = ByteBuffer.allocate(size);
-        for (ByteBuffer content : contents) {
-            int length = content.remaining();
-            run.putShort((short) length).put(run.position(), content, content.position(), length);
-            run.position(run.position() + length);
+        for (byte[] content : contents) {
+            run.putShort((short) content.length).put(content);
         }
         return run.flip();
     }

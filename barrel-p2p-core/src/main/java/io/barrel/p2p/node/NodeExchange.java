@@ -260,6 +260,10 @@ final class NodeExchange {
         }
     }
 
+    private Optional<Member> present(NodeId node) {
+        return roster.member(node).filter(member -> member.status().isPresent());
+    }
+
     private final class OfExchange implements ExchangePorts {
 
         @Override
@@ -281,6 +285,11 @@ final class NodeExchange {
         @Override
         public boolean takesRuns(NodeId peer) {
             return peer.equals(self) || (isCapable(peer) && !relays.isRelayed(peer));
+        }
+
+        @Override
+        public boolean isPresent(NodeId peer) {
+            return present(peer).isPresent();
         }
 
         @Override
@@ -324,7 +333,7 @@ final class NodeExchange {
 
         @Override
         public Optional<Peer> member(NodeId node) {
-            return roster.member(node).filter(of -> of.status().isPresent()).map(of -> new Peer(node, of.address()));
+            return present(node).map(of -> new Peer(node, of.address()));
         }
     }
 }

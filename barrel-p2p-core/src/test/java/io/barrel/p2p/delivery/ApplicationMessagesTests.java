@@ -3,6 +3,7 @@ package io.barrel.p2p.delivery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.HeldExecutor;
 import io.barrel.p2p.loop.Requests;
@@ -11,12 +12,14 @@ import io.barrel.p2p.messaging.Call;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.Handlers;
+import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.messaging.Run;
 import io.barrel.p2p.metrics.RequestStatistics;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.transport.ManualLoop;
 import io.barrel.p2p.wire.NodeId;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -24,8 +27,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ApplicationMessagesTests {
 
@@ -109,14 +115,30 @@ class ApplicationMessagesTests {
         List<CompletableFuture<ByteBuffer>> sent =
                 Stream.generate(() -> send("x", false)).limit(3).toList();
         loop.advance(0);
-        messages.carryOut(
-                new ExchangeOutput.Divide(calls.remove(0), Run.of(Collections.nCopies(3, ByteBuffer.allocate(1)))));
+        messages.carryOut(new ExchangeOutput.Divide(calls.remove(0), Run.of(Collections.nCopies(3, new byte[1]))));
         assertThat(calls).extracting(Call::messages).containsExactly(1, 1, 1);
 
         messages.carryOut(new ExchangeOutput.Completed(calls.get(1), ByteBuffer.allocate(0)));
         threads.runAll();
         assertThat(sent).extracting(CompletableFuture::isDone).containsExactly(false, true, false);
         assertThat(messages.status().pending()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void messageThatIsRefusedIsNotCopied(boolean wantsReply) {
+        ByteBuffer payload = ByteBuffer.allocate(Messaging.MAX_PAYLOAD);
+        memory.sent().add(memory.sent().most());
+        ThreadMXBean allocations = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        Supplier<CompletableFuture<ByteBuffer>> send =
+                () -> messages.submit(NodeId.of("a@test"), "x", payload, Map.of(), wantsReply, 1_000);
+        assertThat(send.get()).as("loads the classes").isCompletedExceptionally();
+        long before = allocations.getCurrentThreadAllocatedBytes();
+
+        CompletableFuture<ByteBuffer> refused = send.get();
+
+        assertThat(allocations.getCurrentThreadAllocatedBytes() - before).isLessThan(payload.capacity() / 4);
+        assertThat(refused).isCompletedExceptionally();
     }
 
     @Test

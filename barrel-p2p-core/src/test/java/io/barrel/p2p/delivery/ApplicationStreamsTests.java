@@ -75,6 +75,21 @@ class ApplicationStreamsTests {
     }
 
     @Test
+    void writeThatIsCancelledCountsWhileItsBytesWait() {
+        List<CompletableFuture<Void>> writes = List.of(write(), write(), write());
+        runAll();
+        long used = memory.used();
+
+        writes.forEach(write -> write.cancel(true));
+        runAll();
+        assertThat(memory.used()).isEqualTo(used);
+
+        stream.reset(0);
+        runAll();
+        assertThat(memory.used()).isZero();
+    }
+
+    @Test
     void writerThatWaitsNeedsNoMoreThanItsStreamHas() {
         assertThat(memory.take(memory.most() - memory.used())).isTrue();
         CompletableFuture<Void> second = write().thenCombine(write(), (one, two) -> null);

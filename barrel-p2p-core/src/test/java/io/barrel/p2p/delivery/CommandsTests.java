@@ -37,10 +37,14 @@ class CommandsTests {
     private final Requests requests = new Requests(loop, new Completions(threads, loop));
     private final Commands commands = new Commands(NodeId.of("a@test"), loop, requests, this::handle, memory);
 
+    /** How long the machine takes for several commands, in milliseconds. */
+    private long slowness;
+
     private void handle(NodeInput input) {
         List<Command> next = ((NodeInput.Told) input).commands();
         told.addAll(next);
         inputs.add(next.size());
+        loop.pass(next.size() > 1 ? slowness : 0);
         next.forEach(command -> commands.answered(new NodeOutput.Answered(command, Answer.DONE)));
     }
 
@@ -67,6 +71,20 @@ class CommandsTests {
         assertThat(told).isEqualTo(all);
         assertThat(inputs).hasSize(Commands.TURN + 9).endsWith(Commands.TURN);
         assertThat(answers).allSatisfy(answer -> assertThat(answer).isCompletedWithValue(Answer.DONE));
+    }
+
+    @Test
+    void portionsAreSmallerWhileTheyTakeLong() {
+        slowness = 2;
+        tell(many());
+        loop.advance(1_000);
+        assertThat(inputs).containsSequence(16, 8, 4, 4);
+
+        inputs.clear();
+        slowness = 0;
+        tell(many());
+        loop.advance(0);
+        assertThat(inputs).containsSequence(4, 5, 6).contains(Commands.TURN);
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.barrel.p2p.messaging.ExchangePorts;
 import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
+import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.messaging.Run;
 import io.barrel.p2p.metrics.RequestStatistics;
@@ -55,11 +56,15 @@ class InboxesTests implements ExchangePorts {
 
     /** A handler that takes so long for each message. */
     private void handle(long millis) {
-        handlers.add("x", message -> {
+        handlers.add("x", taking(millis));
+    }
+
+    private MessageHandler taking(long millis) {
+        return message -> {
             handled.add(message.from().name() + message.payload().get(0));
             loop.pass(millis);
             return CompletableFuture.completedFuture(message.payload());
-        });
+        };
     }
 
     private static ByteBuffer payload(int number) {
@@ -79,8 +84,9 @@ class InboxesTests implements ExchangePorts {
     }
 
     private void receiveTogether(NodeId from, int count) {
-        List<ByteBuffer> payloads =
-                IntStream.rangeClosed(1, count).mapToObj(InboxesTests::payload).toList();
+        List<byte[]> payloads = IntStream.rangeClosed(1, count)
+                .mapToObj(i -> payload(i).array())
+                .toList();
         receive(from, Kind.CASTS, 1, Run.of(payloads), count);
     }
 
@@ -111,6 +117,17 @@ class InboxesTests implements ExchangePorts {
     }
 
     @Test
+    void senderWhoseMessagesAreHandledInAnyOrderGetsNoMoreTurnsThanAnother() {
+        handlers.add("x", MessageHandler.unordered(taking(1_000)));
+        receive(A, 4);
+        receive(B, 2);
+
+        runAll();
+
+        assertThat(handled).containsExactly("a1", "b1", "a2", "b2", "a3", "a4");
+    }
+
+    @Test
     void fastHandlerKeepsItsTurn() {
         handle(1);
         receive(A, 6);
@@ -136,6 +153,11 @@ class InboxesTests implements ExchangePorts {
 
     @Override
     public boolean takesRuns(NodeId peer) {
+        return true;
+    }
+
+    @Override
+    public boolean isPresent(NodeId peer) {
         return true;
     }
 

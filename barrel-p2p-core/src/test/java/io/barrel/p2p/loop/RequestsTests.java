@@ -271,10 +271,8 @@ class RequestsTests {
             });
         }
         loop.execute(() -> ran.add(-1));
-        loop.advance(0);
-        loop.advance(0);
+        loop.advance(100);
 
-        assertThat(ran).hasSize(21).startsWith(0, 1);
-        assertThat(ran.indexOf(-1)).isEqualTo(16);
+        assertThat(ran).hasSize(21).startsWith(0, -1, 1);
     }
 }

@@ -72,6 +72,11 @@ class ExchangeFuzzTests implements ExchangePorts {
     }
 
     @Override
+    public boolean isPresent(NodeId peer) {
+        return true;
+    }
+
+    @Override
     public boolean handles(String address) {
         return !address.equals("unhandled");
     }
@@ -121,7 +126,7 @@ class ExchangeFuzzTests implements ExchangePorts {
                 submit(call);
                 if (random.nextBoolean()) {
                     int messages = 2 + random.nextInt(20);
-                    ByteBuffer run = Run.of(Collections.nCopies(messages, ByteBuffer.allocate(random.nextInt(300))));
+                    ByteBuffer run = Run.of(Collections.nCopies(messages, new byte[random.nextInt(300)]));
                     submit(new Call(random.any(PEERS), random.any(ADDRESSES), run, messages, 1_000));
                 }
             }
@@ -205,7 +210,7 @@ class ExchangeFuzzTests implements ExchangePorts {
         boolean refuses = kind == Kind.FAILURE || kind == Kind.REFUSED;
         int messages = kind == Kind.CASTS ? 2 + random.nextInt(5) : 1;
         ByteBuffer payload = kind == Kind.CASTS
-                ? Run.of(Collections.nCopies(messages, ByteBuffer.allocate(1)))
+                ? Run.of(Collections.nCopies(messages, new byte[1]))
                 : ByteBuffer.allocate(random.nextInt(16) == 0 ? 400_000 : random.nextInt(3));
         return new MessageFrame(
                 kind,

@@ -459,6 +459,29 @@ class ExchangeMemoryTests {
     }
 
     @Test
+    void largeReplyToAMemberThatIsDeadIsForgottenBeforeItsDeadline() {
+        replyBehindBrokenLink("x".repeat(700_000), 60_000);
+        net.run(100);
+        b.dead.add(a.id);
+
+        net.run(Correspondent.GONE);
+
+        assertThat(b.memory.received().used()).isLessThanOrEqualTo(Memory.OBJECTS);
+    }
+
+    @Test
+    void memberThatWasMarkedDeadAndGoesOnGetsItsSmallReply() {
+        b.dead.add(a.id);
+        Call patient = replyBehindBrokenLink("small", 60_000);
+        net.run(30_000);
+
+        net.mendFor(b, a);
+        net.run(100);
+
+        assertThat(a.outcome(patient)).isEqualTo("ok small");
+    }
+
+    @Test
     void nothingIsKeptForNodesThatDoNotReturn() {
         replyBehindBrokenLink("small", 60_000);
         net.run(17 * 60_000);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,6 +69,9 @@ final class ExchangeNet {
         long incarnation = 1;
         boolean reachable = true;
 
+        /** Those that its roster has as dead. */
+        final Set<NodeId> dead = new HashSet<>();
+
         /** Whether too much waits on its links for more. */
         boolean full;
 
@@ -105,6 +109,11 @@ final class ExchangeNet {
         }
 
         @Override
+        public boolean isPresent(NodeId peer) {
+            return !dead.contains(peer);
+        }
+
+        @Override
         public boolean handles(String address) {
             return handlers.contains(address);
         }
@@ -135,7 +144,9 @@ final class ExchangeNet {
 
         /** Sends messages that go together. */
         Call send(Node to, String address, List<String> texts) {
-            ByteBuffer run = Run.of(texts.stream().map(ExchangeNet::bytes).toList());
+            ByteBuffer run = Run.of(texts.stream()
+                    .map(text -> text.getBytes(StandardCharsets.UTF_8))
+                    .toList());
             Call call = new Call(to.id, address, run, texts.size(), 10_000);
             handle(new ExchangeInput.Submit(call));
             return call;
@@ -147,6 +158,7 @@ final class ExchangeNet {
 
         Call submit(Node to, String address, String text, boolean wantsReply, long timeout) {
             Call call = new Call(to.id, address, bytes(text), Map.of(), wantsReply, timeout);
+            call.copyPayload();
             handle(new ExchangeInput.Submit(call));
             return call;
         }

@@ -58,9 +58,15 @@ class MessageCodecTests {
     }
 
     private static MessageFrame casts(List<ByteBuffer> casts) {
-        ByteBuffer run = Run.of(casts);
+        ByteBuffer run = Run.of(casts.stream().map(MessageCodecTests::array).toList());
         return new MessageFrame(
                 Kind.CASTS, true, "address", -1, 7, 0, 5, 4, 0, null, "", Map.of(), run, "", 0, 0, casts.size());
+    }
+
+    private static byte[] array(ByteBuffer content) {
+        byte[] bytes = new byte[content.remaining()];
+        content.duplicate().get(bytes);
+        return bytes;
     }
 
     private static MessageFrame comesBack(MessageFrame frame) {

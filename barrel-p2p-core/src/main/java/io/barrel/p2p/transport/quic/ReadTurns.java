@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 final class ReadTurns extends DefaultMaxMessagesRecvByteBufAllocator {
 
     /** Longer than the most packets take, unless what they bring is costly to handle. */
-    static final long LONGEST_NANOS = 2_000_000;
+    static final long LONGEST_NANOS = 1_000_000;
 
     private static final int MOST_PACKETS = 64;
 
