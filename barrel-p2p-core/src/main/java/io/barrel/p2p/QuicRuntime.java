@@ -8,10 +8,10 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.SplittableRandom;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -34,12 +34,14 @@ public final class QuicRuntime implements NodeRuntime {
     @Override
     public ExecutorService executor(String name, int threads, int capacity, @Nullable ThreadFactory factory) {
         ThreadFactory made = factory == null ? QuicRuntime::daemon : factory;
-        return new ThreadPoolExecutor(
-                threads, threads, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(capacity), task -> {
-                    Thread thread = made.newThread(task);
-                    thread.setName(name);
-                    return thread;
-                });
+        ThreadFactory named = task -> {
+            Thread thread = made.newThread(task);
+            thread.setName(name);
+            return thread;
+        };
+        return threads == 1
+                ? new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(capacity), named)
+                : new OnDemandThreads(threads, capacity, named);
     }
 
     static Thread daemon(Runnable task) {

@@ -86,13 +86,7 @@ final class UserThreads {
             Consumer<OutOfMemoryError> outOfMemory) {
         this.runtime = runtime;
         ThreadFactory chosen = factory == null ? QuicRuntime::daemon : factory;
-        this.factory = worker -> chosen.newThread(() -> {
-            try {
-                worker.run();
-            } catch (OutOfMemoryError e) {
-                outOfMemory.accept(e);
-            }
-        });
+        this.factory = task -> reporting(chosen.newThread(task), outOfMemory);
         this.prefix = "barrel-p2p-" + node.self().address().port() + "-";
         this.events = executor("events", 1, EventDispatcher.CAPACITY);
         this.gossip = executor("gossip", node.gossip().listenerThreads(), GOSSIP_TASKS);
@@ -109,6 +103,18 @@ final class UserThreads {
         this.handlers = executor("handlers", node.messaging().handlerThreads(), HANDLER_TASKS);
         this.beside = executor("beside", MessagingParts.MAX_BESIDE, MessagingParts.MAX_BESIDE);
         this.replies = executor("replies", REPLY_THREADS, REPLY_TASKS);
+    }
+
+    private static Thread reporting(Thread thread, Consumer<OutOfMemoryError> outOfMemory) {
+        Thread.UncaughtExceptionHandler usual = thread.getUncaughtExceptionHandler();
+        thread.setUncaughtExceptionHandler((failed, failure) -> {
+            if (failure instanceof OutOfMemoryError error) {
+                outOfMemory.accept(error);
+            } else {
+                usual.uncaughtException(failed, failure);
+            }
+        });
+        return thread;
     }
 
     private ExecutorService executor(String purpose, int threads, int capacity) {

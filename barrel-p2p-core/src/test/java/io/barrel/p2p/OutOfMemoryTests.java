@@ -30,7 +30,7 @@ class OutOfMemoryTests extends LocalNodesTest {
     private final LyingRuntime runtime = new LyingRuntime();
 
     @ParameterizedTest
-    @ValueSource(strings = {"loop", "handlers"})
+    @ValueSource(strings = {"loop", "handlers", "events"})
     void startsAgainWithAllThatTheApplicationHasRegistered(String thread) {
         LocalNode other = start("other");
         try (BarrelP2p exhausted = BarrelP2p.create(config(List.of(other.contact())), runtime)) {

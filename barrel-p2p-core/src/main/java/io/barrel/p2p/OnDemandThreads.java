@@ -1,0 +1,120 @@
+package io.barrel.p2p;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cached thread pool with a bound on the tasks that run at once, and a bounded queue for the others. Unlike a fixed pool, it starts a thread only
+ * if none is idle, and uses the one that was busy last, whose stack is still in the processor's cache. Any thread.
+ */
+final class OnDemandThreads extends AbstractExecutorService {
+
+    /** After so long without a task, a thread ends. */
+    private static final long IDLE_SECONDS = 60;
+
+    private final int most;
+    private final int capacity;
+    private final ExecutorService threads;
+
+    /** Also the lock for {@link #running}. */
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+    private int running;
+
+    /**
+     * A pool without threads.
+     *
+     * @param most how many tasks may run at once
+     * @param capacity how many more may wait
+     */
+    OnDemandThreads(int most, int capacity, ThreadFactory factory) {
+        this.most = most;
+        this.capacity = capacity;
+        this.threads = new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        synchronized (waiting) {
+            if (isShutdown() || waiting.size() == capacity) {
+                throw new RejectedExecutionException(
+                        isShutdown() ? "the threads have ended" : capacity + " tasks wait already");
+            }
+            if (running == most) {
+                waiting.add(task);
+                return;
+            }
+            running++;
+        }
+        try {
+            threads.execute(() -> runFrom(task));
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            synchronized (waiting) {
+                running--;
+            }
+            throw e;
+        }
+    }
+
+    /** Runs a task and then those that wait. What one of them throws goes to the handler of the thread, and the others still run. */
+    private void runFrom(Runnable first) {
+        for (Runnable task = first; task != null; task = next()) {
+            try {
+                task.run();
+            } catch (Throwable e) {
+                Thread self = Thread.currentThread();
+                self.getUncaughtExceptionHandler().uncaughtException(self, e);
+            }
+        }
+    }
+
+    private @Nullable Runnable next() {
+        synchronized (waiting) {
+            // It was meant for the task before. After shutdownNow, no task follows.
+            Thread.interrupted();
+            Runnable next = waiting.poll();
+            running -= next == null ? 1 : 0;
+            return next;
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        threads.shutdown();
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        synchronized (waiting) {
+            List<Runnable> left = List.copyOf(waiting);
+            waiting.clear();
+            threads.shutdownNow();
+            return left;
+        }
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return threads.isShutdown();
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return threads.isTerminated();
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
+        return threads.awaitTermination(timeout, unit);
+    }
+}
