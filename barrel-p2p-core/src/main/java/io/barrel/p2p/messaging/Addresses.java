@@ -16,6 +16,10 @@ public final class Addresses {
      * @throws IllegalArgumentException if it is empty or longer than {@link Messaging#MAX_ADDRESS} bytes
      */
     public static void require(String address) {
+        // A character has at most three bytes, so most addresses need not be encoded to tell.
+        if (!address.isEmpty() && address.length() <= Messaging.MAX_ADDRESS / 3) {
+            return;
+        }
         int length = address.getBytes(StandardCharsets.UTF_8).length;
         if (length == 0 || length > Messaging.MAX_ADDRESS) {
             throw new IllegalArgumentException(

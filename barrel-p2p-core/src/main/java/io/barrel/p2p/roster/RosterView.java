@@ -3,8 +3,10 @@ package io.barrel.p2p.roster;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.wire.NodeId;
+import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +26,23 @@ final class RosterView implements Roster {
     /** How many suspicions are remembered. */
     static final int HISTORY = 256;
 
+    private static final WeakReference<Decoded> NOTHING = new WeakReference<>(null);
+
     /** The entry that is shown of each member. Only its status is decoded before it is read. */
     private final Map<NodeId, ReplicaEntry> members = new ConcurrentHashMap<>();
 
     private final Map<MemberStatus, AtomicInteger> counts = new EnumMap<>(MemberStatus.class);
     private final Deque<Suspicion> history = new ArrayDeque<>();
+
+    /** Weak, because a member takes several times as much memory decoded, and few are read often. */
+    private volatile WeakReference<Decoded> decoded = NOTHING;
+
+    /** What was read since the last change. */
+    private static final class Decoded {
+
+        final Map<NodeId, Optional<Member>> single = new ConcurrentHashMap<>();
+        volatile @Nullable List<Member> all;
+    }
 
     RosterView() {
         for (MemberStatus status : MemberStatus.values()) {
@@ -62,6 +77,7 @@ final class RosterView implements Roster {
     /** Updates a member; null to remove it. */
     void show(NodeId node, @Nullable ReplicaEntry shown) {
         ReplicaEntry before = shown == null ? members.remove(node) : members.put(node, shown);
+        decoded = NOTHING;
         if (before != null) {
             counter(RosterCodec.status(before)).decrementAndGet();
         }
@@ -72,15 +88,38 @@ final class RosterView implements Roster {
 
     @Override
     public List<Member> members() {
-        List<Member> all = new ArrayList<>(members.size());
-        members.values().forEach(entry -> all.add(member(entry)));
-        all.sort((one, other) -> one.node().compareTo(other.node()));
-        return List.copyOf(all);
+        Decoded known = decoded();
+        List<Member> all = known.all;
+        if (all == null) {
+            all = members.values().stream()
+                    .map(RosterView::member)
+                    .sorted(Comparator.comparing(Member::node))
+                    .collect(Collectors.toUnmodifiableList());
+            known.all = all;
+        }
+        return all;
     }
 
     @Override
     public Optional<Member> member(NodeId node) {
-        return Optional.ofNullable(members.get(node)).map(RosterView::member);
+        Decoded known = decoded();
+        Optional<Member> member = known.single.getOrDefault(node, Optional.empty());
+        ReplicaEntry entry = member.isPresent() ? null : members.get(node);
+        if (entry != null) {
+            member = Optional.of(member(entry));
+            known.single.put(node, member);
+        }
+        return member;
+    }
+
+    /** It is published before it is filled, so that a change either replaces it or is in it. */
+    private Decoded decoded() {
+        Decoded known = decoded.get();
+        if (known == null) {
+            known = new Decoded();
+            decoded = new WeakReference<>(known);
+        }
+        return known;
     }
 
     private static Member member(ReplicaEntry entry) {

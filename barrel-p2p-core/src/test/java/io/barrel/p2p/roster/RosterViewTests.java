@@ -133,4 +133,19 @@ class RosterViewTests {
         } while (!done.get());
         return reads;
     }
+
+    @Test
+    void whatWasReadBeforeAChangeIsNotReadAfterIt() {
+        show("a", MemberStatus.ALIVE);
+        assertThat(view.members()).extracting(Member::status).containsExactly(MemberStatus.ALIVE);
+        assertThat(view.member(node("a")).map(Member::status)).contains(MemberStatus.ALIVE);
+        assertThat(view.member(node("b"))).isEmpty();
+
+        show("a", MemberStatus.DEAD);
+        show("b", MemberStatus.ALIVE);
+
+        assertThat(view.members()).extracting(Member::status).containsExactly(MemberStatus.DEAD, MemberStatus.ALIVE);
+        assertThat(view.member(node("a")).map(Member::status)).contains(MemberStatus.DEAD);
+        assertThat(view.member(node("b"))).isPresent();
+    }
 }
