@@ -96,6 +96,23 @@ class SmallHeapTests {
         assertIsAtRest();
     }
 
+    /** Its requests would wait for a minute. */
+    @Test
+    void callerThatIsKilledInTheMiddleLeavesNoReplies() throws IOException {
+        Process client = start("callers", contact);
+        try {
+            await().atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(10))
+                    .until(() -> ask("taken") > 1 << 20);
+        } finally {
+            client.destroyForcibly();
+        }
+
+        await().atMost(Duration.ofSeconds(40))
+                .untilAsserted(() -> assertThat(ask("taken")).isLessThan(64 << 10));
+        assertThat(ask("heap")).isLessThan(resting + ROOM);
+    }
+
     private long ask(String question) throws IOException {
         Writer questions = server.outputWriter(StandardCharsets.UTF_8);
         questions.write(question + '\n');
@@ -106,7 +123,7 @@ class SmallHeapTests {
     private void assertIsAtRest() {
         await().atMost(Duration.ofSeconds(10))
                 .untilAsserted(() -> assertThat(ask("heap")).isLessThan(resting + ROOM));
-        // Without the last receipt of a caller that has ended, its last reply is kept until the deadline of the
+        // Without the last receipt of a caller that has ended, a small reply is kept until the deadline of its
         // request.
         await().atMost(Duration.ofSeconds(90))
                 .untilAsserted(() -> assertThat(ask("taken")).isZero());

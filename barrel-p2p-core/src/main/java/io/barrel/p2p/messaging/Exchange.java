@@ -26,6 +26,9 @@ public final class Exchange {
 
     private static final long SWEEP_PERIOD = 60_000;
 
+    /** How often it looks at replies to nodes that cannot be reached, in milliseconds. */
+    private static final long GONE_PERIOD = 1_000;
+
     private final ExchangePorts ports;
     private final Consumer<ExchangeOutput> outputs;
     private final Map<NodeId, Correspondent> correspondents = new LinkedHashMap<>();
@@ -323,7 +326,7 @@ public final class Exchange {
                 answers.forget(correspondent, now);
             }
             if (correspondent.isMissed()) {
-                timers.set(ExchangeTimer.GONE, Correspondent.GONE);
+                timers.set(ExchangeTimer.GONE, GONE_PERIOD);
             }
         }
     }

@@ -464,7 +464,7 @@ class ExchangeMemoryTests {
         net.run(100);
         b.dead.add(a.id);
 
-        net.run(Correspondent.GONE);
+        net.run(1_000);
 
         assertThat(b.memory.received().used()).isLessThanOrEqualTo(Memory.OBJECTS);
     }
