@@ -28,6 +28,7 @@
         <load.main>io.barrel.p2p.benchmarks.load.LoadSuite</load.main>
         <load.heap>256</load.heap>
         <load.factors>1,10,100</load.factors>
+        <load.loads/>
         <load.minutes>30</load.minutes>
         <load.output>${project.build.directory}/bench/load.md</load.output>
         <!-- Parameters of the profile jmh: which benchmarks, a regular expression, and where the results go. -->
@@ -88,6 +89,22 @@
         <dependency>
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcpkix-jdk18on</artifactId>
+        </dependency>
+        <!-- For the loads of the endpoint and the time of a start; the benchmarks beside others do without. -->
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
+            <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webmvc</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-actuator</artifactId>
+            <optional>true</optional>
         </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>
@@ -190,6 +207,7 @@
                                     <arguments>
                                         <argument>-Dload.heap=${load.heap}</argument>
                                         <argument>-Dload.factors=${load.factors}</argument>
+                                        <argument>-Dload.loads=${load.loads}</argument>
                                         <argument>-Dload.minutes=${load.minutes}</argument>
                                         <argument>-Dload.output=${load.output}</argument>
                                         <argument>-classpath</argument>

@@ -9,15 +9,17 @@ final class Connects implements Workload {
 
     private static final double MILLIS = 1e6;
 
+    private final String what;
     private final int size;
 
-    Connects(int size) {
+    Connects(String what, int size) {
+        this.what = what;
         this.size = size;
     }
 
     @Override
     public List<Figure> figures() {
-        return List.of(new Figure("Connect until the first reply, p50", "ms"));
+        return List.of(new Figure(what + ", p50", "ms"));
     }
 
     @Override

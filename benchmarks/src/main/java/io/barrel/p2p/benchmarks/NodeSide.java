@@ -50,8 +50,12 @@ public final class NodeSide implements Side {
 
     @Override
     public CompletableFuture<ByteBuffer> request(ByteBuffer payload) {
+        return request(Nodes.ADDRESS, payload);
+    }
+
+    CompletableFuture<ByteBuffer> request(String address, ByteBuffer payload) {
         return caller.messaging()
-                .request(Nodes.CALLED, Nodes.ADDRESS, payload, TIMEOUT)
+                .request(Nodes.CALLED, address, payload, TIMEOUT)
                 .toCompletableFuture();
     }
 

@@ -31,6 +31,9 @@ public final class Nodes {
     private static final AuthConfig AUTH =
             AuthConfig.builder().cookie(Cookie.of("barrel_p2p-benchmarks")).build();
 
+    private static final CompletableFuture<ByteBuffer> NO_REPLY =
+            CompletableFuture.completedFuture(ByteBuffer.allocate(0));
+
     private Nodes() {}
 
     /** Creates a node with its data below a directory, and does not start it. */
@@ -54,9 +57,13 @@ public final class Nodes {
 
     /** Starts a node with a {@link Tally}. */
     public static BarrelP2p startCalled(NodeId name, Path base) {
-        BarrelP2p node = create(name, base);
+        return startCalled(configuration(name, base));
+    }
+
+    static BarrelP2p startCalled(BarrelP2pConfig.Builder configuration) {
+        BarrelP2p node = BarrelP2p.create(configuration.build());
         Tally tally = new Tally();
-        node.messaging().handle(ADDRESS, message -> CompletableFuture.completedFuture(handle(tally, message)));
+        node.messaging().handle(ADDRESS, message -> handle(tally, message));
         node.streams().accept(ADDRESS, stream -> count(tally, stream.input()));
         node.start();
         return node;
@@ -69,12 +76,12 @@ public final class Nodes {
         }
     }
 
-    private static ByteBuffer handle(Tally tally, Message message) {
+    private static CompletableFuture<ByteBuffer> handle(Tally tally, Message message) {
         if (message.wantsReply()) {
-            return tally.answer(message.payload());
+            return CompletableFuture.completedFuture(tally.answer(message.payload()));
         }
         tally.count(message.payload());
-        return ByteBuffer.allocate(0);
+        return NO_REPLY;
     }
 
     /** The contact of a running node. */

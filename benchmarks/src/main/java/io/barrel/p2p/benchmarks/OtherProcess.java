@@ -27,17 +27,11 @@ final class OtherProcess implements AutoCloseable {
      * @param log file for its log
      */
     static OtherProcess start(Path base, Path log) {
-        List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-classpath",
-                System.getProperty("java.class.path"),
-                Peer.class.getName(),
-                base.toString());
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
-            Process process =
-                    new ProcessBuilder(command).redirectError(log.toFile()).start();
+            Process process = Jvm.of(Peer.class, List.of(), List.of(base.toString()))
+                    .redirectError(log.toFile())
+                    .start();
             try {
                 return new OtherProcess(process, ready(process, log));
             } catch (IOException | RuntimeException e) {

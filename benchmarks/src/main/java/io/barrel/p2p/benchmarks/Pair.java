@@ -51,8 +51,15 @@ public final class Pair {
             for (Workload workload : MESSAGES) {
                 comparisons.addAll(Comparison.measure(workload, raw, ours, settings));
             }
-            comparisons.addAll(Comparison.measure(new Connects(SMALL), raw, ours, settings));
+            comparisons.addAll(Comparison.measure(new Allocations(SMALL), raw, ours, settings));
+            comparisons.addAll(
+                    Comparison.measure(new Connects("Join until the first reply", SMALL), raw, ours, settings));
             comparisons.addAll(Comparison.measure(new OneWay("One stream", LARGE), raw, stream, settings));
+            // Last, because it has the other process start further nodes.
+            try (Side member = new MemberSide(ours, work.path())) {
+                comparisons.addAll(Comparison.measure(
+                        new Connects("First request to a member without a link", SMALL), raw, member, settings));
+            }
             Files.writeString(settings.output(), heading(settings) + Comparison.table(comparisons));
             return comparisons;
         }

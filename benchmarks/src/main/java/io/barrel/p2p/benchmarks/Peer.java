@@ -2,6 +2,7 @@ package io.barrel.p2p.benchmarks;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.benchmarks.raw.RawServer;
+import io.barrel.p2p.messaging.MessageHandler;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -47,6 +48,8 @@ public final class Peer {
         try (RawServer raw = new RawServer(tally::count, tally::answer);
                 BarrelP2p called = Nodes.startCalled(Nodes.CALLED, base);
                 BarrelP2p door = Nodes.startCalled(Nodes.DOOR, base)) {
+            called.messaging()
+                    .handle(MemberSide.ADDRESS, MessageHandler.replying(message -> MemberSide.startCluster(base)));
             System.out.println(new Ready(raw.port(), Nodes.contact(called), Nodes.contact(door)).format());
             System.in.transferTo(OutputStream.nullOutputStream());
         }

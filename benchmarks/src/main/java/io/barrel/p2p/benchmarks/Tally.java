@@ -36,6 +36,9 @@ public final class Tally {
 
     /** The reply to a request. */
     public ByteBuffer answer(ByteBuffer request) {
+        if (request.remaining() == Allocations.QUESTION) {
+            return ByteBuffer.allocate(Long.BYTES).putLong(0, Allocations.ofThisProcess());
+        }
         return request.hasRemaining()
                 ? request
                 : ByteBuffer.allocate(2 * Long.BYTES)

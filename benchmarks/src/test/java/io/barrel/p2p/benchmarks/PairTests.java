@@ -24,7 +24,7 @@ class PairTests {
         List<Comparison> comparisons = Pair.run(new Settings(2, Duration.ofMillis(20), Duration.ofMillis(20), output));
         assertThat(comparisons)
                 .extracting(comparison -> comparison.figure().unit())
-                .containsExactly("µs", "µs", "requests/s", "messages/s", "MB/s", "MB/s", "ms", "MB/s");
+                .containsExactly("µs", "µs", "requests/s", "messages/s", "MB/s", "MB/s", "B", "B", "ms", "MB/s", "ms");
         assertThat(comparisons).allSatisfy(comparison -> {
             assertThat(comparison.first()).hasSize(2).doesNotContain(0.0);
             assertThat(comparison.second()).hasSize(2).doesNotContain(0.0);

@@ -3,17 +3,14 @@ package io.barrel.p2p.benchmarks.load;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.benchmarks.Nodes;
 import io.barrel.p2p.messaging.MessageHandler;
-import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -24,7 +21,6 @@ public final class LoadProcess {
 
     private static final NodeId CALLED = NodeId.of("called@load");
     private static final NodeId CALLER = NodeId.of("caller@load");
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** So many small requests come first, because those of a new JVM are slow without any load. */
     private static final int WARMUP = 5_000;
@@ -33,7 +29,7 @@ public final class LoadProcess {
 
     /** Runs one of the processes. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Load load = Loads.valueOf(arguments[0]);
+        Load load = Load.named(arguments[0]);
         int count = Integer.parseInt(arguments[1]);
         Path base = Path.of(arguments[2]);
         if (arguments.length == 3) {
@@ -51,9 +47,8 @@ public final class LoadProcess {
             node.messaging()
                     .handle(
                             "state",
-                            MessageHandler.replying(message -> ByteBuffer.allocate(2 * Integer.BYTES)
-                                    .putInt(0, loop.takeLongest())
-                                    .putInt(Integer.BYTES, usedHeap())));
+                            MessageHandler.replying(
+                                    message -> StandardCharsets.UTF_8.encode(loop.take() + ";" + usedHeap())));
             node.start();
             System.out.println(Nodes.contact(node));
             System.in.transferTo(OutputStream.nullOutputStream());
@@ -69,40 +64,35 @@ public final class LoadProcess {
                 LockSupport.parkNanos(1_000_000);
             }
             for (int i = 0; i < WARMUP; i++) {
-                ask(node.messaging(), "small");
+                Load.ask(node, CALLED, "small", 0);
             }
             // Once before, because a loop that loads classes takes long turns.
             load.bring(node, CALLED, Math.min(count, load.usual()));
-            ask(node.messaging(), "state");
-            loop.takeLongest();
-            SmallRequests small = new SmallRequests(() -> ask(node.messaging(), "small"));
+            Load.ask(node, CALLED, "state", 0);
+            loop.take();
+            SmallRequests small = new SmallRequests(() -> Load.ask(node, CALLED, "small", 0));
             long begin = System.nanoTime();
             String ended = load.bring(node, CALLED, count);
             long millis = (System.nanoTime() - begin) / 1_000_000;
             String requests = small.end();
-            int longest = loop.takeLongest();
-            ByteBuffer called = ask(node.messaging(), "state");
+            String turns = loop.take();
+            String[] called = StandardCharsets.UTF_8
+                    .decode(Load.ask(node, CALLED, "state", 0))
+                    .toString()
+                    .split(";", -1);
             return String.format(
                     Locale.ROOT,
-                    "| %s | %,d | %s | %,d | %s | %.1f / %.1f | %d / %d |",
+                    "| %s | %,d | %s | %,d | %s | %s / %s | %d / %s |",
                     load.title(),
                     count,
                     ended,
                     millis,
                     requests,
-                    longest / 1e3,
-                    called.getInt() / 1e3,
+                    turns,
+                    called[0],
                     usedHeap(),
-                    called.getInt());
+                    called[1]);
         }
-    }
-
-    /** Fails with a {@link CompletionException}. */
-    private static ByteBuffer ask(Messaging messaging, String address) {
-        return messaging
-                .request(CALLED, address, ByteBuffer.allocate(Integer.BYTES), TIMEOUT)
-                .toCompletableFuture()
-                .join();
     }
 
     /** In MiB, after a full collection. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.benchmarks.load;
 
+import io.barrel.p2p.benchmarks.Jvm;
 import io.barrel.p2p.benchmarks.WorkDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,7 +16,7 @@ import java.util.stream.Stream;
 public final class LoadSuite {
 
     private static final int HEAP = Integer.getInteger("load.heap", 256);
-    private static final int SECONDS = Integer.getInteger("load.seconds", 120);
+    private static final int SECONDS = Integer.getInteger("load.seconds", 300);
     static final Path OUTPUT = Path.of(System.getProperty("load.output", "target/bench/load.md"));
     private static final List<Integer> FACTORS = Stream.of(
                     System.getProperty("load.factors", "1,10,100").split(","))
@@ -33,7 +34,7 @@ public final class LoadSuite {
     /** Runs the loads. The table is written to the file in the system properties after each row. */
     static String run() throws IOException, InterruptedException {
         StringBuilder table = new StringBuilder("Heaps of " + HEAP + " MiB\n\n"
-                + "| What | Number | How it ended | ms | Small requests meanwhile, p50 / p99 in ms | Longest turn of the loop, caller / called, in ms | Heap afterwards, caller / called, in MiB |\n"
+                + "| What | Number | How it ended | ms | Small requests meanwhile, p50 / p99 in ms | Turns of the loop over 5 ms, and the longest in ms, caller / called | Heap afterwards, caller / called, in MiB |\n"
                 + "|---|---|---|---|---|---|---|\n");
         for (Load load : loads()) {
             for (int factor : FACTORS) {
@@ -44,10 +45,10 @@ public final class LoadSuite {
         return table.toString();
     }
 
-    private static List<Loads> loads() {
+    private static List<Load> loads() {
         return LOADS.isEmpty()
-                ? List.of(Loads.values())
-                : Stream.of(LOADS.split(",")).map(Loads::valueOf).toList();
+                ? Load.ALL
+                : Stream.of(LOADS.split(",")).map(Load::named).toList();
     }
 
     static String row(Load load, int count) throws IOException, InterruptedException {
@@ -77,17 +78,9 @@ public final class LoadSuite {
 
     /** Starts a program in a process with little memory; its log is beside the table. */
     static Process start(Class<?> program, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "--enable-native-access=ALL-UNNAMED",
-                "-Xmx" + HEAP + "m",
-                "-classpath",
-                System.getProperty("java.class.path"),
-                program.getName()));
-        command.addAll(arguments);
         Path log = OUTPUT.resolveSibling("load.log");
         Files.createDirectories(log.toAbsolutePath().getParent());
-        return new ProcessBuilder(command)
+        return Jvm.of(program, List.of("-Xmx" + HEAP + "m"), arguments)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
     }

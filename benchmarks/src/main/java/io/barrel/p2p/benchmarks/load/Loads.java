@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** The loads of the table. */
@@ -36,7 +37,7 @@ enum Loads implements Load {
         }
     },
 
-    WAITING_CALLERS("Callers that send 1 MiB and wait for the reply, 5 times each", 8) {
+    WAITING_CALLERS("Callers that send 1 MiB and wait for the reply, 5 times each", 64) {
         @Override
         public void serve(BarrelP2p node, int count) {
             node.messaging().handle("echo", ECHO);
@@ -45,9 +46,11 @@ enum Loads implements Load {
         @Override
         public String bring(BarrelP2p node, NodeId called, int count) throws InterruptedException {
             Outcomes outcomes = new Outcomes();
+            // One for all: so many of their own would not fit the heap.
+            ByteBuffer content = ByteBuffer.allocate(MEBIBYTE);
             List<Thread> callers = new ArrayList<>();
             for (int i = 0; i < count; i++) {
-                Thread caller = new Thread(() -> call(node.messaging(), called, outcomes));
+                Thread caller = new Thread(() -> call(node.messaging(), called, content, outcomes));
                 caller.start();
                 callers.add(caller);
             }
@@ -57,11 +60,9 @@ enum Loads implements Load {
             return outcomes.await();
         }
 
-        private void call(Messaging messaging, NodeId called, Outcomes outcomes) {
+        private void call(Messaging messaging, NodeId called, ByteBuffer content, Outcomes outcomes) {
             for (int i = 0; i < 5; i++) {
-                var reply = messaging
-                        .request(called, "echo", ByteBuffer.allocate(MEBIBYTE), TIMEOUT)
-                        .toCompletableFuture();
+                var reply = messaging.request(called, "echo", content, TIMEOUT).toCompletableFuture();
                 outcomes.add(reply);
                 reply.handle((payload, failure) -> payload).join();
             }
@@ -87,12 +88,25 @@ enum Loads implements Load {
         }
     },
 
-    SLOW_LISTENERS("Listeners that take 100 ms, and 100 broadcasts for them", 4) {
+    SLOW_LISTENERS("Listeners that take 100 ms, 100 broadcasts for them, and 100 of another topic", 4) {
         @Override
         public void serve(BarrelP2p node, int count) {
             for (int i = 0; i < count; i++) {
                 node.gossip().subscribe("slow", broadcast -> pause());
             }
+            AtomicLong latest = new AtomicLong();
+            node.gossip()
+                    .subscribe(
+                            "other",
+                            broadcast -> latest.accumulateAndGet(
+                                    System.currentTimeMillis()
+                                            - broadcast.payload().getLong(),
+                                    Math::max));
+            node.messaging()
+                    .handle(
+                            "latest",
+                            MessageHandler.replying(
+                                    message -> ByteBuffer.allocate(Long.BYTES).putLong(0, latest.getAndSet(0))));
         }
 
         @Override
@@ -100,8 +114,14 @@ enum Loads implements Load {
             Outcomes outcomes = new Outcomes();
             for (int i = 0; i < 100; i++) {
                 outcomes.add(node.gossip().publish("slow", new byte[1_000]));
+                outcomes.add(node.gossip()
+                        .publish("other", ByteBuffer.allocate(Long.BYTES).putLong(0, System.currentTimeMillis())));
+                LockSupport.parkNanos(10_000_000);
             }
-            return outcomes.await();
+            String published = outcomes.await();
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            long latest = Load.ask(node, called, "latest", 0).getLong();
+            return published + "; the other topic at most " + latest + " ms late";
         }
     },
 
@@ -139,7 +159,7 @@ enum Loads implements Load {
         }
     },
 
-    PINS("Pins added by one thread", 100) {
+    PINS("Pins added by one thread", 640) {
         @Override
         public void serve(BarrelP2p node, int count) {
             // They are added where the load comes from.

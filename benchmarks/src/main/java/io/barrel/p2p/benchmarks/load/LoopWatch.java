@@ -8,6 +8,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -19,7 +20,11 @@ final class LoopWatch {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final long PERIOD_MILLIS = 1;
 
+    private static final long LONG_NANOS = 5_000_000;
+
     private final AtomicLong longest = new AtomicLong();
+    private final AtomicLong turns = new AtomicLong();
+    private final AtomicLong longTurns = new AtomicLong();
 
     /** The runtime of a node that is watched. */
     NodeRuntime runtime() {
@@ -42,11 +47,14 @@ final class LoopWatch {
     private void look(Loop loop, long before) {
         long now = THREADS.getCurrentThreadCpuTime();
         longest.accumulateAndGet(now - before, Math::max);
+        turns.incrementAndGet();
+        longTurns.addAndGet(now - before > LONG_NANOS ? 1 : 0);
         loop.schedule(() -> look(loop, now), PERIOD_MILLIS);
     }
 
-    /** The longest time in microseconds since this was asked last. Any thread. */
-    int takeLongest() {
-        return (int) (longest.getAndSet(0) / 1_000);
+    /** How many turns took over 5 ms since this was asked last, of how many, and the longest in milliseconds. Any thread. */
+    String take() {
+        return String.format(
+                Locale.ROOT, "%d of %,d, %.1f", longTurns.getAndSet(0), turns.getAndSet(0), longest.getAndSet(0) / 1e6);
     }
 }

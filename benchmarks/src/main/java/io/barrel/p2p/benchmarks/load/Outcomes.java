@@ -42,6 +42,11 @@ final class Outcomes {
     /** Waits for the calls that were added, and describes how all ended. */
     String await() throws InterruptedException {
         open.awaitAdvanceInterruptibly(open.arrive());
+        return describe(counts);
+    }
+
+    /** Such as {@code 3 answered, 1 overloaded}. */
+    static String describe(Map<String, Integer> counts) {
         return counts.entrySet().stream()
                 .map(outcome -> String.format(Locale.ROOT, "%,d %s", outcome.getValue(), outcome.getKey()))
                 .collect(Collectors.joining(", "));

@@ -1,5 +1,6 @@
 package io.barrel.p2p.benchmarks.others;
 
+import io.barrel.p2p.benchmarks.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -8,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A process that runs {@link Worker}. */
 final class Child implements AutoCloseable {
@@ -19,7 +20,6 @@ final class Child implements AutoCloseable {
 
     /** What Hazelcast's documentation tells to pass to Java 17; the others do not mind. */
     private static final List<String> ACCESS = List.of(
-            "--enable-native-access=ALL-UNNAMED",
             "--add-modules=java.se",
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
@@ -48,15 +48,10 @@ final class Child implements AutoCloseable {
      * @param arguments as {@link Worker} takes them
      */
     static Child start(List<String> options, Path log, List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ACCESS);
-        command.addAll(options);
-        command.addAll(List.of("-classpath", System.getProperty("java.class.path"), Worker.class.getName()));
-        command.addAll(arguments);
+        List<String> all = Stream.concat(ACCESS.stream(), options.stream()).toList();
         Files.createDirectories(log.toAbsolutePath().getParent());
         ProcessBuilder builder =
-                new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+                Jvm.of(Worker.class, all, arguments).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("HZ_PHONE_HOME_ENABLED", "false"); // beside the property in Hazelcast's configuration
         return new Child(builder.start(), log);
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Measures clusters of ten processes on loopback, with each system in turn (benchmarks/README.md). Each round starts new ones: all at once, then they rest, then
- * they broadcast, and then one is killed.
+ * Measures clusters of ten processes on loopback, with each system in turn (benchmarks/README.md). Each round starts new ones: all at once, then they broadcast, then
+ * they rest, and then one is killed.
  */
 public final class TenNodes {
 
@@ -29,7 +29,11 @@ public final class TenNodes {
     private static final Duration SETTLING = Duration.ofSeconds(3);
     private static final Duration REST = Duration.ofSeconds(8);
     private static final Duration BETWEEN_BROADCASTS = Duration.ofMillis(20);
-    private static final int FIRST_BROADCASTS = 100;
+    private static final Duration BETWEEN_FIRST_BROADCASTS = Duration.ofMillis(2);
+
+    /** They do not count: after so many, the code of each member is compiled. */
+    private static final int FIRST_BROADCASTS = 1_000;
+
     private static final int BROADCASTS = 200;
 
     private static final double PERCENT = 100;
@@ -78,13 +82,14 @@ public final class TenNodes {
             List<Child> members = start(contender, children);
             long formed = last(ask(members, "members " + MEMBERS), 0);
             pass(SETTLING);
-            ask(members, "rest");
-            double processor = processorAtRest(members);
-            double memory = memory(members);
             int warmUp = (int) Math.ceil(Settings.share() * FIRST_BROADCASTS);
             int measured = (int) Math.ceil(Settings.share() * BROADCASTS);
-            broadcast(members, 0, warmUp);
-            Samples broadcasts = broadcast(members, warmUp, warmUp + measured);
+            broadcast(members, 0, warmUp, BETWEEN_FIRST_BROADCASTS);
+            Samples broadcasts = broadcast(members, warmUp, warmUp + measured, BETWEEN_BROADCASTS);
+            ask(members, "rest");
+            pass(SETTLING);
+            double processor = processorAtRest(members);
+            double memory = memory(members);
             long killed = System.nanoTime();
             members.remove(MEMBERS / 2).close();
             List<String[]> lost = ask(members, "lost " + (MEMBERS - 1));
@@ -149,11 +154,11 @@ public final class TenNodes {
     }
 
     /** Members take turns. Returns how long each broadcast took to the last of the others. */
-    private static Samples broadcast(List<Child> members, int first, int end) {
+    private static Samples broadcast(List<Child> members, int first, int end, Duration between) {
         List<Long> begun = new ArrayList<>();
         for (int number = first; number < end; number++) {
             begun.add(Long.valueOf(members.get(number % members.size()).ask("publish " + number)));
-            pass(BETWEEN_BROADCASTS);
+            pass(between);
         }
         List<String[]> heard = ask(members, "heard " + first + " " + end);
         Samples samples = new Samples();
