@@ -44,8 +44,11 @@ public final class Commands {
     /** Those that were not carried out yet, because too many came at once. */
     private final Deque<Held> held = new ArrayDeque<>();
 
-    /** How many were carried out in this turn of the loop. */
+    /** How many were carried out one by one since the last turn of the loop in which none came. */
     private int taken;
+
+    /** Whether one has come in this turn of the loop. */
+    private boolean came;
 
     /** How many of those that are held are carried out in the next turn. */
     private int portion = TURN;
@@ -84,6 +87,7 @@ public final class Commands {
     }
 
     private void begin(Command command, Request<Answer> request) {
+        came = true;
         if (taken == 0) {
             loop.schedule(this::nextTurn, 0);
         }
@@ -96,11 +100,15 @@ public final class Commands {
         }
     }
 
+    /** While more keep coming they are held, which takes little time: other tasks of the loop wait behind those that have not come yet. */
     private void nextTurn() {
-        taken = 0;
+        if (!came && held.isEmpty()) {
+            taken = 0;
+            return;
+        }
+        came = false;
+        loop.schedule(this::nextTurn, 0);
         if (!held.isEmpty()) {
-            loop.schedule(this::nextTurn, 0);
-            taken = TURN;
             long begun = loop.nowMicros();
             proceed();
             boolean slow = loop.nowMicros() - begun > LONGEST_MICROS;

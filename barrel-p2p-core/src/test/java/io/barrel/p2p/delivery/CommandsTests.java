@@ -37,14 +37,14 @@ class CommandsTests {
     private final Requests requests = new Requests(loop, new Completions(threads, loop));
     private final Commands commands = new Commands(NodeId.of("a@test"), loop, requests, this::handle, memory);
 
-    /** How long the machine takes for several commands, in milliseconds. */
+    /** How long the machine takes for an input, in milliseconds. */
     private long slowness;
 
     private void handle(NodeInput input) {
         List<Command> next = ((NodeInput.Told) input).commands();
         told.addAll(next);
         inputs.add(next.size());
-        loop.pass(next.size() > 1 ? slowness : 0);
+        loop.pass(slowness);
         next.forEach(command -> commands.answered(new NodeOutput.Answered(command, Answer.DONE)));
     }
 
@@ -85,6 +85,19 @@ class CommandsTests {
         tell(many());
         loop.advance(0);
         assertThat(inputs).containsSequence(4, 5, 6).contains(Commands.TURN);
+    }
+
+    @Test
+    void otherTasksDoNotWaitForAllOfManySlowOnes() {
+        slowness = 2;
+        tell(many());
+        List<Integer> before = new ArrayList<>();
+        requests.post(() -> before.add(told.size()));
+
+        loop.advance(10_000);
+
+        assertThat(before).containsExactly(Commands.TURN);
+        assertThat(told).hasSize(MANY);
     }
 
     @Test
