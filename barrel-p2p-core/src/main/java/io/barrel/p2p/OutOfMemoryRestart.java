@@ -8,7 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a node again when there was no memory for a task of its loop, or for its own work on a thread of the application: part of the task may have been done, and nothing would do the rest.
+ * Starts a node again when there was no memory for a task of its loop, or for its own work on a thread of the application:
+ * part of the task may have been done, and nothing would do the rest.
  * Created when the node starts, because there may be no memory for it later.
  */
 final class OutOfMemoryRestart implements Consumer<OutOfMemoryError> {

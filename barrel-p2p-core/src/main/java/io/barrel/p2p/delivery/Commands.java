@@ -100,7 +100,7 @@ public final class Commands {
         }
     }
 
-    /** While more keep coming they are held, which takes little time: other tasks of the loop wait behind those that have not come yet. */
+    /** While more keep coming, they are held. That takes little time, so other tasks in the same queue are not delayed by them. */
     private void nextTurn() {
         if (!came && held.isEmpty()) {
             taken = 0;
