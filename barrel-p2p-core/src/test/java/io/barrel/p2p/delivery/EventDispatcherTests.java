@@ -7,8 +7,6 @@ import io.barrel.p2p.QuicRuntime;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.NodeJoined;
 import io.barrel.p2p.wire.NodeId;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class EventDispatcherTests {
 
     private final List<Consumer<? super NodeEvent>> listeners = new CopyOnWriteArrayList<>();
-    private final List<NodeEvent> seen = Collections.synchronizedList(new ArrayList<>());
+    private final List<NodeEvent> seen = new CopyOnWriteArrayList<>();
     private final LongAdder dropped = new LongAdder();
     private final EventDispatcher dispatcher = new EventDispatcher(
             new QuicRuntime().executor("test-events", 1, EventDispatcher.CAPACITY), listeners, dropped);

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class LogOfAClusterTests {
 
     @BeforeEach
     void listen() {
+        logged.list = new CopyOnWriteArrayList<>();
         logged.start();
         overlay.addAppender(logged);
     }

@@ -7,7 +7,6 @@ import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -74,8 +73,8 @@ final class Caller implements AutoCloseable {
 
     /** A percentile of those answered since so many were, in microseconds. */
     long micros(int since, int percentile) {
-        List<Long> sorted = new ArrayList<>(nanos.subList(since, nanos.size()));
-        sorted.sort(null);
+        // A stream reads a snapshot. A sublist would fail when the next call is answered.
+        List<Long> sorted = nanos.stream().skip(since).sorted().toList();
         return TimeUnit.NANOSECONDS.toMicros(sorted.get((sorted.size() - 1) * percentile / 100));
     }
 

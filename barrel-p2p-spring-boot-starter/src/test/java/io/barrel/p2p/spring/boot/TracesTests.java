@@ -181,6 +181,7 @@ class TracesTests {
     void failureAfterTheMethodReturnedIsLoggedInTheTraceToo(
             String logger, Function<TracesTests, CompletionStage<?>> call) {
         ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
         log.start();
         Logger logging = (Logger) LoggerFactory.getLogger(logger);
         logging.addAppender(log);
