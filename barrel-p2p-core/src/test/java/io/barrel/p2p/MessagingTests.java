@@ -7,104 +7,29 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.engine.ChannelGcConfig;
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
-import io.barrel.p2p.messaging.MessagingException;
-import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.MessagingStatus;
-import io.barrel.p2p.messaging.RemoteErrorException;
-import io.barrel.p2p.messaging.ToldException;
-import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Messages between whole nodes over real QUIC on loopback. */
-class MessagingTests extends LocalNodesTest {
-
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-    private final CountDownLatch blocked = new CountDownLatch(1);
-
-    @AfterEach
-    void unblock() {
-        blocked.countDown();
-    }
-
-    /** Two nodes: the first calls, the second handles. */
-    private void two() {
-        start(2, UnaryOperator.identity());
-    }
-
-    private Messaging caller() {
-        return nodes.get(0).p2p.messaging();
-    }
-
-    private Messaging handling() {
-        return nodes.get(1).p2p.messaging();
-    }
-
-    private NodeId there() {
-        return nodes.get(1).name;
-    }
-
-    private static ByteBuffer bytes(String text) {
-        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static String text(ByteBuffer bytes) {
-        return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
-    }
-
-    private static <T> T get(CompletionStage<T> stage) {
-        return stage.toCompletableFuture()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-                .join();
-    }
-
-    private static MessagingException failure(CompletionStage<?> stage) {
-        try {
-            get(stage);
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof MessagingException failure) {
-                return failure;
-            }
-            throw e;
-        }
-        throw new AssertionError("it did not fail");
-    }
-
-    private CompletionStage<ByteBuffer> request(String address, String text) {
-        return caller().request(there(), address, bytes(text), TIMEOUT);
-    }
-
-    private MessageHandler blocking() {
-        return message -> {
-            blocked.await();
-            return CompletableFuture.completedFuture(message.payload());
-        };
-    }
+/** Messages that arrive. */
+class MessagingTests extends MessagesTest {
 
     @Test
     void everyNodeCallsEveryOtherThoughFewAreNeighbours() {
@@ -152,10 +77,10 @@ class MessagingTests extends LocalNodesTest {
                                     default -> caller().send(there(), "log", bytes(text));
                                 });
                     }
-                    sent.forEach(MessagingTests::get);
+                    sent.forEach(MessagesTest::get);
                 }))
                 .toList();
-        senders.forEach(MessagingTests::get);
+        senders.forEach(MessagesTest::get);
         List<Integer> inOrder = IntStream.range(0, each).boxed().toList();
         await().untilAsserted(() -> assertThat(heard)
                 .hasSize(threads)
@@ -172,7 +97,7 @@ class MessagingTests extends LocalNodesTest {
         List<CompletionStage<Void>> sent = said.stream()
                 .map(line -> caller().send(there(), "log", bytes(line)))
                 .toList();
-        sent.forEach(MessagingTests::get);
+        sent.forEach(MessagesTest::get);
         await().atMost(PATIENCE).until(() -> heard.size() == said.size());
         assertThat(heard).isEqualTo(said);
     }
@@ -237,169 +162,6 @@ class MessagingTests extends LocalNodesTest {
         await().until(() -> handling().status().handling() > 0);
         blocked.countDown();
         assertThat(text(get(slow)) + text(get(behind)) + text(get(itself))).isEqualTo("xyz");
-    }
-
-    @Test
-    void failuresTellWhatHappenedAndWhatToDo() {
-        two();
-        handling().handle("broken", message -> {
-            throw new IllegalStateException("no price");
-        });
-        handling().handle("late", message -> CompletableFuture.failedFuture(new IllegalStateException("no stock")));
-        handling().handle("huge", MessageHandler.replying(message -> ByteBuffer.allocate(Messaging.MAX_PAYLOAD + 1)));
-        handling().handle("slow", blocking());
-        expect(request("nobody", "x"), MessagingFailure.NO_HANDLER, "register a handler there");
-        expect(request("broken", "x"), MessagingFailure.REMOTE_ERROR, "no price");
-        expect(request("late", "x"), MessagingFailure.REMOTE_ERROR, "no stock");
-        expect(request("huge", "x"), MessagingFailure.REMOTE_ERROR, "replied with 1048577 bytes");
-        expect(
-                caller().request(there(), "slow", bytes("x"), Duration.ofMillis(200)),
-                MessagingFailure.TIMEOUT,
-                "no answer within 200 ms");
-        expect(
-                caller().request(NodeId.of("stranger@test"), "x", bytes("x"), TIMEOUT),
-                MessagingFailure.UNKNOWN_NODE,
-                "stranger@test");
-        expect(
-                caller().send(there(), "x", ByteBuffer.allocate(Messaging.MAX_PAYLOAD + 1)),
-                MessagingFailure.TOO_LARGE,
-                "1048577 bytes");
-        await().until(() -> caller().status().pending() == 0);
-    }
-
-    @Test
-    void callerLearnsWhatTheHandlerFailedWith() {
-        two();
-        handling().handle("broken", message -> {
-            throw new IllegalStateException("no price");
-        });
-        handling()
-                .handle(
-                        "late",
-                        message -> CompletableFuture.supplyAsync(() -> {
-                            throw new Coded(text(message.payload()));
-                        }));
-        handling().handle("mute", message -> {
-            throw new Mute();
-        });
-
-        assertThat(error(request("broken", "x"))).isEqualTo(IllegalStateException.class.getName());
-        assertThat(error(request("late", "sold-out"))).isEqualTo("sold-out");
-        assertThat(error(request("late", "two\nlines"))).isEqualTo("two\\nlines");
-        assertThat(error(request("mute", "x"))).isEqualTo(Mute.class.getName());
-    }
-
-    @Test
-    void callerIsToldWhatElseTheHandlerTellsOfItsFailure() {
-        two();
-        handling().handle("told", message -> {
-            throw new ToldException(new IllegalStateException("no price"), message.payload());
-        });
-
-        assertThat(failure(request("told", "why"))).isInstanceOfSatisfying(RemoteErrorException.class, failure -> {
-            assertThat(failure.error()).isEqualTo(IllegalStateException.class.getName());
-            assertThat(failure).hasMessageContaining("IllegalStateException: no price");
-            assertThat(text(failure.payload())).isEqualTo("why");
-        });
-        assertThat(failure(request("told", "x".repeat(ToldException.MAX_PAYLOAD + 1))))
-                .isInstanceOfSatisfying(
-                        RemoteErrorException.class,
-                        failure -> assertThat(failure.payload().hasRemaining()).isFalse());
-    }
-
-    private static String error(CompletionStage<?> stage) {
-        return failure(stage) instanceof RemoteErrorException remote ? remote.error() : "no error of the handler";
-    }
-
-    /** Tells a word of its own. */
-    private static final class Coded extends RuntimeException implements CodedException {
-
-        private static final long serialVersionUID = 1L;
-
-        private final String code;
-
-        Coded(String code) {
-            this.code = code;
-        }
-
-        @Override
-        public String errorCode() {
-            return code;
-        }
-    }
-
-    /** Cannot even say what it is. */
-    private static final class Mute extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        public String getMessage() {
-            throw new IllegalStateException("no words");
-        }
-    }
-
-    @Test
-    void callerLearnsWhetherAFailedMessageMayHaveBeenHandled() {
-        two();
-        handling().handle("slow", blocking());
-        assertThat(failure(caller().request(there(), "slow", bytes("x"), Duration.ofMillis(200))))
-                .matches(MessagingException::mayHaveBeenHandled);
-        nodes.get(1).p2p.stop();
-        await().until(() -> nodes.get(0).p2p.roster().count(MemberStatus.LEFT) == 1);
-
-        assertThat(failure(request("slow", "x")))
-                .matches(failure -> failure.failure() == MessagingFailure.UNREACHABLE)
-                .matches(failure -> !failure.mayHaveBeenHandled())
-                .hasMessageContaining("it was not handled");
-    }
-
-    @Test
-    void handlerThatOverflowsTheStackGetsTheNextMessage() {
-        two();
-        handling().handle("deep", MessageHandler.replying(message -> {
-            if (text(message.payload()).equals("deep")) {
-                throw new StackOverflowError();
-            }
-            return message.payload();
-        }));
-        CompletionStage<ByteBuffer> first = request("deep", "deep");
-        CompletionStage<ByteBuffer> second = request("deep", "x");
-        assertThat(failure(first).failure()).isEqualTo(MessagingFailure.REMOTE_ERROR);
-        assertThat(text(get(second))).isEqualTo("x");
-    }
-
-    private void expect(CompletionStage<?> stage, MessagingFailure failure, String text) {
-        assertThat(failure(stage))
-                .hasMessageContaining(text)
-                .satisfies(thrown -> assertThat(thrown.failure()).isEqualTo(failure));
-    }
-
-    @Test
-    void nodeThatStoppedIsUnreachableAndItsReturnHeardOf() {
-        two();
-        handling().handle("echo", MessageHandler.replying(message -> message.payload()));
-        get(request("echo", "x"));
-        nodes.get(1).p2p.stop();
-        assertThat(failure(request("echo", "x")).failure()).isEqualTo(MessagingFailure.UNREACHABLE);
-        assertThat(failure(handling().send(nodes.get(0).name, "echo", bytes("x")))
-                        .failure())
-                .isEqualTo(MessagingFailure.STOPPED);
-        nodes.get(1).start();
-        nodes.get(1).p2p.membership().join(nodes.get(0).contact());
-        await().atMost(PATIENCE).until(() -> nodes.get(0).p2p.roster().count(MemberStatus.ALIVE) == 2);
-        assertThat(text(get(request("echo", "y")))).isEqualTo("y");
-    }
-
-    @Test
-    void stopFailsWhatIsUnderWay() {
-        two();
-        handling().handle("slow", blocking());
-        List<CompletionStage<ByteBuffer>> requests =
-                IntStream.range(0, 100).mapToObj(i -> request("slow", "x")).toList();
-        nodes.get(0).p2p.stop();
-        assertThat(requests)
-                .allSatisfy(request -> assertThat(failure(request).failure()).isEqualTo(MessagingFailure.STOPPED));
     }
 
     @Test
@@ -507,5 +269,30 @@ class MessagingTests extends LocalNodesTest {
         assertThat(reply).succeedsWithin(PATIENCE);
         assertThat(handled).containsExactly(1, 2);
         assertThat(payload.position()).isZero();
+    }
+
+    /** The buffers into which payloads are copied are used again as soon as the messages have arrived. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void payloadThatAHandlerKeepsIsWhatWasSent(boolean toItself) {
+        two();
+        Messaging sender = toItself ? handling() : caller();
+        Queue<ByteBuffer> kept = new ConcurrentLinkedQueue<>();
+        handling().handle("keep", MessageHandler.consuming(message -> kept.add(message.payload())));
+        SplittableRandom random = new SplittableRandom(1);
+        List<ByteBuffer> payloads = new ArrayList<>();
+        for (int burst = 0; burst < 20; burst++) {
+            List<CompletionStage<Void>> sent = new ArrayList<>();
+            for (int i = 0; i < 100; i++) {
+                byte[] payload = new byte[random.nextInt(random.nextInt(30) == 0 ? 300_000 : 2_000)];
+                random.nextBytes(payload);
+                payloads.add(ByteBuffer.wrap(payload));
+                sent.add(sender.send(there(), "keep", ByteBuffer.wrap(payload)));
+            }
+            sent.forEach(MessagesTest::get);
+        }
+
+        await().atMost(PATIENCE).until(() -> kept.size() == payloads.size());
+        assertThat(List.copyOf(kept)).isEqualTo(payloads);
     }
 }

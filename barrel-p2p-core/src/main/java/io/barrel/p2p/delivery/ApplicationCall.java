@@ -7,6 +7,7 @@ import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.PooledBuffer;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,14 @@ abstract class ApplicationCall extends Call {
         super(to, address, payload, context, wantsReply, timeoutMillis, within);
     }
 
-    ApplicationCall(NodeId to, String address, ByteBuffer payload, int messages, long timeoutMillis) {
-        super(to, address, payload, messages, timeoutMillis);
+    ApplicationCall(
+            NodeId to,
+            String address,
+            ByteBuffer payload,
+            @Nullable PooledBuffer pooled,
+            int messages,
+            long timeoutMillis) {
+        super(to, address, payload, pooled, messages, timeoutMillis);
     }
 
     /** The message has arrived, or its reply has. On the loop. */

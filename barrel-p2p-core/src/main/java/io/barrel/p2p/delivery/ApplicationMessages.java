@@ -18,6 +18,7 @@ import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.stream.StreamPort;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.Bounds;
+import io.barrel.p2p.wire.BufferPool;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class ApplicationMessages {
     private final RequestStatistics statistics;
     private final Inboxes inboxes;
     private final Limit limit;
+    private final BufferPool pool = new BufferPool();
     private final Casts casts;
     private final Loop loop;
     private final DoubleSupplier fullestQueue;
@@ -71,7 +73,7 @@ public final class ApplicationMessages {
         this.fullestQueue = fullestQueue;
         this.limit = new Limit("messages", MAX_PENDING, parts.memory().sent());
         this.casts = new Casts(this, requests, limit);
-        this.inboxes = new Inboxes(parts, input -> requests.post(() -> feed(input)), loop::now);
+        this.inboxes = new Inboxes(parts, input -> requests.post(() -> feed(input)), loop);
     }
 
     /** Sends a message. Any thread. The payload is copied once the limit has room for it. */
@@ -85,7 +87,7 @@ public final class ApplicationMessages {
         int size = Memory.OBJECTS + payload.remaining() + (context.isEmpty() ? 0 : Bounds.bytes(context));
         boolean mayShare = !wantsReply && context.isEmpty() && Run.fits(1, payload.remaining());
         if (mayShare && Handling.current() == null && limit.take(size) == null) {
-            return casts.send(to, address, cast(payload, size), timeoutMillis);
+            return casts.send(to, address, payload, size, timeoutMillis);
         }
         CompletableFuture<ByteBuffer> future = requests.submit(
                 limit, size, new MessageCall(this, to, address, payload, context, wantsReply, timeoutMillis));
@@ -93,15 +95,9 @@ public final class ApplicationMessages {
         return future;
     }
 
-    private Cast cast(ByteBuffer payload, int size) {
-        try {
-            byte[] copy = new byte[payload.remaining()];
-            payload.get(payload.position(), copy);
-            return new Cast(copy, size);
-        } catch (RuntimeException | OutOfMemoryError e) {
-            limit.giveBack(1, size);
-            throw e;
-        }
+    /** The buffers into which payloads are copied. */
+    BufferPool pool() {
+        return pool;
     }
 
     /** Sends messages that go together. On the loop. */

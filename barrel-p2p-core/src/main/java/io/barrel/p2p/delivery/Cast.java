@@ -1,46 +1,36 @@
 package io.barrel.p2p.delivery;
 
 import io.barrel.p2p.loop.AwaitedFuture;
-import io.barrel.p2p.messaging.Run;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A small message without a reply, and the future that tells when it has arrived. */
 final class Cast extends AwaitedFuture<ByteBuffer> {
 
-    private static final byte[] NOTHING = {};
-
     /** What it takes of the limits, in bytes. */
     final int size;
 
-    private byte[] payload;
+    /** How many there are up to this one. */
+    final int count;
+
+    /** The sum of the lengths of their payloads. */
+    final int bytes;
 
     /** The one before it in a run, until the loop takes them; then the one after it. */
     private @Nullable Cast neighbour;
 
-    /** How many there are up to this one. */
-    private int count;
-
-    /** The sum of their payloads. */
-    private int bytes;
-
-    Cast(byte[] payload, int size) {
+    /**
+     * A message of a run.
+     *
+     * @param before the one before it; null for the first
+     * @param length of its payload
+     */
+    Cast(@Nullable Cast before, int length, int size) {
         super(0);
-        this.payload = payload;
+        this.neighbour = before;
         this.size = size;
-    }
-
-    /** Puts it behind others. False if a run has no room for one more. */
-    boolean follow(@Nullable Cast last) {
-        neighbour = last;
-        count = last == null ? 1 : last.count + 1;
-        bytes = (last == null ? 0 : last.bytes) + payload.length;
-        return Run.fits(count, bytes);
-    }
-
-    /** How many there are up to this one. */
-    int count() {
-        return count;
+        this.count = before == null ? 1 : before.count + 1;
+        this.bytes = before == null ? length : before.bytes + length;
     }
 
     /** Turns the order of all up to this one, and returns the first. Takes no memory. */
@@ -69,12 +59,5 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
         Cast next = neighbour;
         neighbour = null;
         return next;
-    }
-
-    /** Gives the payload away, because the application may keep this future. */
-    byte[] takePayload() {
-        byte[] taken = payload;
-        payload = NOTHING;
-        return taken;
     }
 }

@@ -8,10 +8,10 @@ import io.barrel.p2p.loop.Requests;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.Run;
+import io.barrel.p2p.messaging.RunWriter;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.PooledBuffer;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class CastRun extends LoopTask {
 
     /** In place of the last message when the loop has taken them. */
-    private static final Cast TAKEN = new Cast(new byte[0], 0);
+    private static final Cast TAKEN = new Cast(null, 0, 0);
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -35,10 +35,17 @@ final class CastRun extends LoopTask {
     private final AtomicReference<Cast> last;
     private final long startNanos = System.nanoTime();
 
+    /** Has the payloads, until the loop takes them. */
+    private volatile @Nullable RunWriter writer;
+
+    /** The room that was wanted before the loop took them, in bytes; 0 if only one came. Guarded by this, which the loop never locks. */
+    private int wanted;
+
     /** The first message, from when the loop has taken them until their futures are completed. */
     private @Nullable Cast first;
 
     private int count;
+    private int bytes;
 
     /** From when it is sent until it has ended. */
     private @Nullable Together call;
@@ -51,7 +58,8 @@ final class CastRun extends LoopTask {
             NodeId to,
             String address,
             long timeoutMillis,
-            Cast first) {
+            Cast first,
+            RunWriter writer) {
         super(requests);
         this.messages = messages;
         this.requests = requests;
@@ -59,7 +67,7 @@ final class CastRun extends LoopTask {
         this.to = to;
         this.address = address;
         this.timeoutMillis = timeoutMillis;
-        first.follow(null);
+        this.writer = writer;
         this.last = new AtomicReference<>(first);
     }
 
@@ -67,17 +75,30 @@ final class CastRun extends LoopTask {
         return address.equals(itsAddress) && to.equals(node) && timeoutMillis == millis;
     }
 
-    /** Adds a message. False if there is no room for it, or the loop has taken the others. Any thread. */
-    boolean add(Cast cast) {
-        while (true) {
-            Cast before = last.get();
-            if (before == TAKEN || !cast.follow(before)) {
-                return false;
-            }
-            if (last.compareAndSet(before, cast)) {
-                return true;
-            }
+    /**
+     * Adds a copy of a message. Any thread.
+     *
+     * @param size what it takes of the limits, in bytes
+     * @return null if there is no room for it, or the loop has taken the others
+     */
+    synchronized @Nullable Cast add(ByteBuffer payload, int size) {
+        RunWriter open = writer;
+        Cast before = Objects.requireNonNull(last.get());
+        if (open == null || before == TAKEN) {
+            return null;
         }
+        int length = payload.remaining();
+        wanted = before.bytes + length + before.count * Short.BYTES;
+        if (!open.write(before.count, before.bytes, payload, length)) {
+            return null;
+        }
+        Cast cast = new Cast(before, length, size);
+        return last.compareAndSet(before, cast) ? cast : null;
+    }
+
+    /** How many bytes are likely to follow the first message of the next run: none if only one came for this one. Any thread. */
+    synchronized int expected() {
+        return 2 * wanted;
     }
 
     /** Sends the messages. On the loop, which must know if there was no memory for that. */
@@ -85,7 +106,9 @@ final class CastRun extends LoopTask {
     public void run() {
         try {
             close();
-            call = new Together(payload());
+            RunWriter written = Objects.requireNonNull(writer);
+            call = new Together(written.close(count, bytes), written.pooled());
+            writer = null;
             messages.submit(call);
         } catch (OutOfMemoryError e) {
             fail(e);
@@ -99,7 +122,8 @@ final class CastRun extends LoopTask {
     private void close() {
         Cast latest = last.getAndSet(TAKEN);
         if (latest != TAKEN) {
-            count = latest.count();
+            count = latest.count;
+            bytes = latest.bytes;
             first = latest.first();
         }
     }
@@ -107,7 +131,7 @@ final class CastRun extends LoopTask {
     @Override
     protected void stop() {
         close();
-        Together stopped = call == null ? new Together(NOTHING) : call;
+        Together stopped = call == null ? new Together(NOTHING, null) : call;
         stopped.fail(MessagingFailure.STOPPED, "this node does not run");
     }
 
@@ -121,6 +145,11 @@ final class CastRun extends LoopTask {
     private void settle(Consumer<Cast> completion) {
         if (isEnded()) {
             return;
+        }
+        RunWriter unsent = writer;
+        writer = null;
+        if (unsent != null) {
+            unsent.release();
         }
         boolean alone = count == 1;
         for (Cast from = first; from != null; from = first) {
@@ -162,8 +191,8 @@ final class CastRun extends LoopTask {
     /** The messages as the exchange has them. */
     final class Together extends ApplicationCall {
 
-        Together(ByteBuffer payload) {
-            super(to, address, payload, count, timeoutMillis);
+        Together(ByteBuffer payload, @Nullable PooledBuffer pooled) {
+            super(to, address, payload, pooled, count, timeoutMillis);
         }
 
         @Override
@@ -197,16 +226,5 @@ final class CastRun extends LoopTask {
             }
             end();
         }
-    }
-
-    private ByteBuffer payload() {
-        if (count == 1 && first != null) {
-            return ByteBuffer.wrap(first.takePayload());
-        }
-        List<byte[]> payloads = new ArrayList<>(count);
-        for (Cast cast = first; cast != null; cast = cast.next()) {
-            payloads.add(cast.takePayload());
-        }
-        return Run.of(payloads);
     }
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.delivery;
 
 import io.barrel.p2p.loop.Limit;
 import io.barrel.p2p.loop.Requests;
+import io.barrel.p2p.messaging.RunWriter;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -30,28 +31,36 @@ final class Casts {
         this.limit = limit;
     }
 
-    /** Sends a message behind all that this thread sent to that address. */
-    CompletableFuture<ByteBuffer> send(NodeId to, String address, Cast cast, long timeoutMillis) {
+    /**
+     * Sends a message behind all that this thread sent to that address.
+     *
+     * @param size what it has taken of the limit, which is given back if this fails
+     */
+    CompletableFuture<ByteBuffer> send(NodeId to, String address, ByteBuffer payload, int size, long timeoutMillis) {
         int place = place(to, address);
         Object found = latest.get(place);
-        boolean added = found instanceof CastRun run && run.isFor(to, address, timeoutMillis) && run.add(cast);
-        if (!added) {
-            CastRun begun = begin(to, address, cast, timeoutMillis);
+        CastRun open = found instanceof CastRun run && run.isFor(to, address, timeoutMillis) ? run : null;
+        Cast cast;
+        CastRun begun = null;
+        try {
+            cast = open == null ? null : open.add(payload, size);
+            if (cast == null) {
+                cast = new Cast(null, payload.remaining(), size);
+                RunWriter writer =
+                        new RunWriter(messages.pool(), payload, cast.bytes, open == null ? 0 : open.expected());
+                begun = new CastRun(messages, requests, limit, to, address, timeoutMillis, cast, writer);
+            }
+        } catch (RuntimeException | OutOfMemoryError e) {
+            limit.giveBack(1, size);
+            throw e;
+        }
+        if (begun != null) {
             requests.post(begun);
             if (!latest.compareAndSet(place, found, begun)) {
                 passed(to, address);
             }
         }
         return requests.awaitable(cast);
-    }
-
-    private CastRun begin(NodeId to, String address, Cast cast, long timeoutMillis) {
-        try {
-            return new CastRun(messages, requests, limit, to, address, timeoutMillis, cast);
-        } catch (OutOfMemoryError e) {
-            limit.giveBack(1, cast.size);
-            throw e;
-        }
     }
 
     /** This thread has given another message for that address to the loop. Those that it sends from now on must come after it. */

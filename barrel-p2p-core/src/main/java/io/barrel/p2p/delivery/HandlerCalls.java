@@ -36,10 +36,14 @@ final class HandlerCalls {
         this.post = post;
     }
 
-    /** Passes a message to its handler. Returns the answer if there is one when the handler returns; null if not, or if none is wanted. */
+    /**
+     * Passes a message to its handler.
+     *
+     * @param message that of the delivery, or the next one if that is a run
+     * @return the answer if there is one when the handler returns; null if not, or if none is wanted
+     */
     @Nullable
-    ExchangeInput call(Delivery delivery) {
-        Message message = delivery.message();
+    ExchangeInput call(Delivery delivery, Message message) {
         MessageHandler handler = handlers.find(message.address());
         if (handler == null) {
             return new ExchangeInput.Failed(

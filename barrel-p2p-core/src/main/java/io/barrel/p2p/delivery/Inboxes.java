@@ -5,8 +5,10 @@ import io.barrel.p2p.messaging.Delivery;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.Handlers;
+import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.transport.Loop;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -38,7 +39,7 @@ final class Inboxes {
     private final Executor executor;
     private final Executor besides;
     private final Consumer<ExchangeInput> post;
-    private final LongSupplier clock;
+    private final Loop loop;
     private final Map<Object, Inbox> open = new HashMap<>();
     private final LongAdder handling = new LongAdder();
     private final AtomicInteger beside = new AtomicInteger();
@@ -60,16 +61,15 @@ final class Inboxes {
      * Creates it without messages.
      *
      * @param post takes the results of messages, from any thread
-     * @param clock monotonic milliseconds, for any thread
      */
-    Inboxes(MessagingParts parts, Consumer<ExchangeInput> post, LongSupplier clock) {
+    Inboxes(MessagingParts parts, Consumer<ExchangeInput> post, Loop loop) {
         this.handlers = parts.handlers();
         this.calls = new HandlerCalls(handlers, post);
         this.executor = parts.executor();
         this.besides = parts.beside();
         this.threads = parts.config().handlerThreads();
         this.post = post;
-        this.clock = clock;
+        this.loop = loop;
     }
 
     /** Messages whose handlers have not returned. Any thread. */
@@ -163,7 +163,7 @@ final class Inboxes {
     private void runNext() {
         Inbox next = next();
         if (next != null) {
-            run(next, clock.getAsLong() + SLICE_MILLIS);
+            run(next, loop.now() + SLICE_MILLIS);
         }
     }
 
@@ -264,9 +264,20 @@ final class Inboxes {
                 awaitedInboxes++;
             }
             waiting.add(delivery);
-            if (size.getAndIncrement() == 0) {
-                start();
+            if (size.getAndIncrement() > 0) {
+                return;
             }
+            if (delivery.message().wantsReply()) {
+                start();
+            } else {
+                // Nobody waits for it, and one wake-up then serves all that the loop reads in this turn.
+                loop.execute(this::startLate);
+            }
+        }
+
+        private void startLate() {
+            start();
+            relieve();
         }
 
         private void start() {
@@ -299,7 +310,7 @@ final class Inboxes {
         }
 
         private boolean isTurnOver() {
-            return !ready.isEmpty() && clock.getAsLong() >= turnEnds;
+            return !ready.isEmpty() && loop.now() >= turnEnds;
         }
 
         private void run(long until) {
@@ -336,7 +347,7 @@ final class Inboxes {
             if (delivery.messages() > 1) {
                 finished = handleEach(delivery, inbox);
             } else if (!delivery.isCancelled()) {
-                answer = calls.call(delivery);
+                answer = calls.call(delivery, delivery.message());
             }
         } finally {
             if (finished) {
@@ -368,9 +379,9 @@ final class Inboxes {
     /** A message for which there is no memory is lost, as if its handler had failed. */
     private void callNext(Delivery run) {
         try {
-            Delivery next = run.next();
+            Message next = run.next();
             if (next != null) {
-                calls.call(next);
+                calls.call(run, next);
             }
         } catch (OutOfMemoryError e) {
             HandlerCalls.failed(run, e, Level.WARN);

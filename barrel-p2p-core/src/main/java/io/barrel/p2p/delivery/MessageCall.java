@@ -32,7 +32,7 @@ final class MessageCall extends ApplicationCall implements Request.Task<ByteBuff
 
     @Override
     public void admitted() {
-        copyPayload();
+        copyPayload(messages.pool());
     }
 
     @Override

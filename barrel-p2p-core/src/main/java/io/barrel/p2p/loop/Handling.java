@@ -12,7 +12,8 @@ public final class Handling {
 
     /** The message that this thread handles; null if there is none. */
     public static @Nullable Delivery current() {
-        return current.get();
+        Delivery delivery = current.get();
+        return delivery == null ? null : delivery.handled();
     }
 
     /** From now on this thread works for the handler of that message; null for none. */

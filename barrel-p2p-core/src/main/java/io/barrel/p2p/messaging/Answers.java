@@ -3,7 +3,6 @@ package io.barrel.p2p.messaging;
 import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
-import io.barrel.p2p.messaging.Outgoing.Item;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;

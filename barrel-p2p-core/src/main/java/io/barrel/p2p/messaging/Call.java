@@ -1,6 +1,8 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.wire.BufferPool;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.PooledBuffer;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,7 @@ public class Call {
     private final String address;
     private @Nullable ByteBuffer payload;
     private @Nullable Pieces pieces;
+    private @Nullable PooledBuffer pooled;
     private final Map<String, String> context;
     private final boolean wantsReply;
     private final int messages;
@@ -31,7 +34,8 @@ public class Call {
     long number;
 
     /** What is sent of it, from when it is under way. */
-    Outgoing.@Nullable Item item;
+    @Nullable
+    Item item;
 
     /** Its position in the {@link Deadlines}. */
     long deadline;
@@ -87,13 +91,21 @@ public class Call {
      * Messages without a reply, which arrive or fail together.
      *
      * @param run must not be changed any more
+     * @param pooled the buffer whose content is the run, which this call releases; null if it is on the heap
      * @param messages how many it has; the run is the payload itself if there is only one
      * @param timeoutMillis how long to wait for their arrival
      */
-    public Call(NodeId to, String address, ByteBuffer run, int messages, long timeoutMillis) {
+    public Call(
+            NodeId to,
+            String address,
+            ByteBuffer run,
+            @Nullable PooledBuffer pooled,
+            int messages,
+            long timeoutMillis) {
         this.to = to;
         this.address = address;
         this.payload = run;
+        this.pooled = pooled;
         this.context = Map.of();
         this.wantsReply = false;
         this.messages = messages;
@@ -116,12 +128,14 @@ public class Call {
     }
 
     /** Replaces the payload by a copy, so that the caller may change its own. Before the call is submitted. */
-    protected final void copyPayload() {
+    protected final void copyPayload(BufferPool pool) {
         ByteBuffer borrowed = takePayload();
+        int length = borrowed.remaining();
         pieces = Pieces.of(borrowed);
         if (pieces == null) {
-            payload = ByteBuffer.allocate(borrowed.remaining())
-                    .put(0, borrowed, borrowed.position(), borrowed.remaining());
+            pooled = length < BufferPool.WORTHWHILE ? null : pool.take(length);
+            ByteBuffer copy = pooled == null ? ByteBuffer.allocate(length) : pooled.content(0, length);
+            payload = copy.put(0, borrowed, borrowed.position(), length);
         }
     }
 
@@ -137,6 +151,14 @@ public class Call {
     Pieces takePieces() {
         Pieces taken = pieces;
         pieces = null;
+        return taken;
+    }
+
+    /** Gives the buffer away whose content is the payload; null if that is on the heap. */
+    @Nullable
+    PooledBuffer takePooled() {
+        PooledBuffer taken = pooled;
+        pooled = null;
         return taken;
     }
 
@@ -199,6 +221,10 @@ public class Call {
     boolean end() {
         boolean first = !done;
         done = true;
+        PooledBuffer unsent = takePooled();
+        if (unsent != null) {
+            unsent.release();
+        }
         if (first && wantsReply && depth > 0 && within != null) {
             within.answered();
         }

@@ -1,7 +1,6 @@
 package io.barrel.p2p.messaging;
 
 import io.barrel.p2p.messaging.MessageFrame.Kind;
-import io.barrel.p2p.messaging.Outgoing.Item;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -63,10 +62,11 @@ final class CallingSide {
         String full = conversation.full(item, config, ports.memory());
         if (isRun && (full != null || !ports.takesRuns(correspondent.node))) {
             // There may be room for some of them.
-            calls.divide(call, item.payload());
+            calls.divide(call, item.takePayload());
             return;
         }
         if (full != null) {
+            item.drop();
             calls.refuse(
                     call,
                     MessagingFailure.OVERLOADED,

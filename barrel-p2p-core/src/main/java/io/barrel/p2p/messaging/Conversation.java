@@ -38,7 +38,7 @@ final class Conversation {
     final Nested nested = new Nested(turn);
 
     /** Takes the replies that the other node has received. One object, because it is needed for each frame. */
-    final Consumer<Outgoing.Item> heard = this::hear;
+    final Consumer<Item> heard = this::hear;
 
     /** How many messages handlers have and have not finished. */
     int ahead;
@@ -95,7 +95,7 @@ final class Conversation {
         }
     }
 
-    private void hear(Outgoing.Item reply) {
+    private void hear(Item reply) {
         with.heard.accept(reply);
         in.answered(reply.request);
     }
@@ -118,7 +118,7 @@ final class Conversation {
 
     /** Which limit keeps another message of this node from waiting, as part of a sentence; null if none does. */
     @Nullable
-    String full(Outgoing.Item next, MessagingConfig config, Memory memory) {
+    String full(Item next, MessagingConfig config, Memory memory) {
         int messages = messages();
         if (messages + next.messages > config.queueLength()) {
             return messages + " messages wait already, and messaging.queue-length allows no more";

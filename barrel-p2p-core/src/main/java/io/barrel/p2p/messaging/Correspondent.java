@@ -36,7 +36,7 @@ final class Correspondent {
     boolean connecting;
 
     /** Takes the replies that it has received, or that are not kept for it any more. */
-    final Consumer<Outgoing.Item> heard = reply -> giveBack(reply.memory());
+    final Consumer<Item> heard = reply -> giveBack(reply.memory());
 
     private final Budget budget;
     private long memory;
@@ -67,7 +67,7 @@ final class Correspondent {
     }
 
     /** Takes memory for a reply to it. */
-    void keep(Outgoing.Item reply) {
+    void keep(Item reply) {
         memory += reply.memory();
         budget.add(reply.memory());
     }

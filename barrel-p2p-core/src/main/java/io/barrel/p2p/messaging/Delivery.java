@@ -23,7 +23,7 @@ public final class Delivery {
     /** What was not taken of a run; null for a single message. */
     private @Nullable ByteBuffer rest;
 
-    /** The part of a run that a handler has now, or had last. */
+    /** The part of a run that a handler has now; null unless the handler needed it. */
     private volatile @Nullable Delivery current;
 
     /** How many messages of a run were taken. */
@@ -63,10 +63,10 @@ public final class Delivery {
         this.bytes = Run.counted(messages, message.payload());
     }
 
-    private Delivery(Delivery run, ByteBuffer payload) {
+    private Delivery(Delivery run, Message message) {
         this.conversation = run.conversation;
         this.number = run.number;
-        this.message = new Message(run.message.from(), run.message.address(), payload, run.message.context(), false);
+        this.message = message;
         this.messages = 1;
         this.depth = run.depth;
         this.run = run;
@@ -98,19 +98,37 @@ public final class Delivery {
     }
 
     /** Takes the next message of a run, for a handler that gets them in order; null if there is none. */
-    public @Nullable Delivery next() {
+    public @Nullable Message next() {
         passed++;
         ByteBuffer payload = rest == null ? null : Run.next(rest);
-        Delivery next = payload == null ? null : new Delivery(this, payload);
-        current = next == null ? current : next;
-        return next;
+        return payload == null ? null : withPayload(payload);
+    }
+
+    private Message withPayload(ByteBuffer payload) {
+        return new Message(message.from(), message.address(), payload, message.context(), message.wantsReply());
+    }
+
+    /**
+     * What the handler sends its own messages for: this one, or the part of a run that it has now. Most handlers send none, so a part is only made
+     * here. On the thread of the handler.
+     */
+    public Delivery handled() {
+        if (messages == 1) {
+            return this;
+        }
+        Delivery part = current;
+        if (part == null) {
+            part = new Delivery(this, withPayload(MessageFrame.NO_PAYLOAD));
+            current = part;
+        }
+        return part;
     }
 
     /** Takes all messages of a run, for a handler that gets them in any order. On the loop. */
     public List<Delivery> apart() {
         List<Delivery> parts = new ArrayList<>();
-        for (Delivery next = next(); next != null; next = next()) {
-            parts.add(next);
+        for (Message next = next(); next != null; next = next()) {
+            parts.add(new Delivery(this, next));
         }
         unfinished = parts.size();
         return parts;
@@ -143,12 +161,7 @@ public final class Delivery {
     /** No handler will read its content any more. A small one is not worth another object. */
     void empty() {
         if (bytes > FEW) {
-            message = new Message(
-                    message.from(),
-                    message.address(),
-                    MessageFrame.NO_PAYLOAD,
-                    message.context(),
-                    message.wantsReply());
+            message = withPayload(MessageFrame.NO_PAYLOAD);
             rest = null;
             current = null;
         }

@@ -167,7 +167,8 @@ public final class MessageCodec {
                 refuses ? more.getError() : "",
                 header.depth(),
                 header.behind(),
-                messages));
+                messages,
+                null));
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {

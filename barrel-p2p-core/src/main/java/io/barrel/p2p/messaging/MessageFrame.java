@@ -1,5 +1,6 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.wire.PooledBuffer;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param depth how many handlers wait for it, in a chain of requests; 0 if no handler sent it
  * @param behind number of the message that must be finished before this one is handled out of order; 0 if there is none
  * @param messages how many it has: more than 1 in {@code CASTS} only
+ * @param pooled the buffer whose content is the payload; null if it is on the heap. Whoever keeps the frame must hold it
  */
 public record MessageFrame(
         Kind kind,
@@ -42,7 +44,8 @@ public record MessageFrame(
         String error,
         int depth,
         long behind,
-        int messages) {
+        int messages,
+        @Nullable PooledBuffer pooled) {
 
     /** A frame that was not sent by a handler. */
     public MessageFrame(
@@ -62,7 +65,7 @@ public record MessageFrame(
             String error) {
         this(
                 kind, caller, address, epoch, number, request, received, consumed, timeout, failure, detail, context,
-                payload, error, 0, 0, 1);
+                payload, error, 0, 0, 1, null);
     }
 
     /** A frame without an error of a handler. */
@@ -86,6 +89,35 @@ public record MessageFrame(
     }
 
     static final ByteBuffer NO_PAYLOAD = ByteBuffer.allocate(0).asReadOnlyBuffer();
+
+    /** An equal frame that may be kept without holding a buffer. */
+    public MessageFrame onHeap() {
+        if (pooled == null) {
+            return this;
+        }
+        ByteBuffer copy = ByteBuffer.allocate(payload.remaining())
+                .put(payload.duplicate())
+                .flip();
+        return new MessageFrame(
+                kind,
+                caller,
+                address,
+                epoch,
+                number,
+                request,
+                received,
+                consumed,
+                timeout,
+                failure,
+                detail,
+                context,
+                copy.asReadOnlyBuffer(),
+                error,
+                depth,
+                behind,
+                messages,
+                null);
+    }
 
     /** Kinds of frames. */
     public enum Kind {

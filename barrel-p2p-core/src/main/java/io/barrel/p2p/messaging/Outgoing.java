@@ -1,16 +1,13 @@
 package io.barrel.p2p.messaging;
 
-import io.barrel.p2p.memory.Memory;
-import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.wire.MalformedInputException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,119 +51,23 @@ final class Outgoing {
 
     private long last;
 
-    /** A message or reply to send. */
-    static final class Item {
-        final Kind kind;
-        final long request;
-        final @Nullable Call call;
-        final @Nullable MessagingFailure failure;
-        final String detail;
-        final String error;
-        final int messages;
-        private ByteBuffer payload;
-
-        /** In place of the payload, if that is large and was not sent. */
-        private @Nullable Pieces pieces;
-
-        private int bytes;
-        long number;
-        long behind;
-        boolean answered;
-
-        Item(
-                Kind kind,
-                long request,
-                @Nullable Call call,
-                ByteBuffer payload,
-                @Nullable MessagingFailure failure,
-                String detail,
-                String error) {
-            this.kind = kind;
-            this.request = request;
-            this.call = call;
-            this.payload = payload;
-            this.failure = failure;
-            this.detail = detail;
-            this.error = error;
-            this.messages = call == null ? 1 : call.messages();
-            this.pieces = call == null ? null : call.takePieces();
-            this.bytes = pieces == null ? Run.counted(messages, payload) : OVERHEAD + pieces.size();
-        }
-
-        /** What it takes of the memory, whether or not the other side has it by now. */
-        long memory() {
-            return Memory.size(bytes - OVERHEAD) + Memory.OBJECTS;
-        }
-
-        /** What it counts for the window and for the queue. */
-        int bytes() {
-            return bytes;
-        }
-
-        /** Empty as soon as the other side has it. */
-        ByteBuffer payload() {
-            return payload;
-        }
-
-        Map<String, String> context() {
-            return call == null ? Map.of() : call.context();
-        }
-
-        int timeout() {
-            return call == null || !call.wantsReply() ? 0 : (int) call.timeoutMillis();
-        }
-
-        int depth() {
-            return call == null ? 0 : call.depth();
-        }
-
-        private void join() {
-            if (pieces != null) {
-                payload = pieces.whole();
-                pieces = null;
-            }
-        }
-
-        private void drop() {
-            payload = MessageFrame.NO_PAYLOAD;
-            pieces = null;
-        }
-
-        private Item withoutContent(String why) {
-            if (!payload.hasRemaining()) {
-                return this;
-            }
-            drop();
-            Item failure = new Item(
-                    Kind.FAILURE, request, null, MessageFrame.NO_PAYLOAD, MessagingFailure.UNREACHABLE, why, "");
-            failure.number = number;
-            return failure;
-        }
-
-        /** Whether its caller does not wait any more. */
-        boolean isPointless() {
-            return call != null && call.isDone();
-        }
-    }
-
     void add(Item item) {
         waiting.add(item);
         waitingMessages += item.messages;
-        waitingBytes += item.bytes;
+        waitingBytes += item.bytes();
     }
 
     /** Nobody waits for the answer to a message that was not sent: its content is not kept until its turn comes. */
     void drop(Item item) {
-        waitingBytes -= item.bytes - OVERHEAD;
-        item.bytes = OVERHEAD;
-        item.drop();
+        waitingBytes -= item.bytes() - OVERHEAD;
+        item.abandon();
     }
 
     /** The next one to send, with its number; null if nothing waits or the window is full. */
     @Nullable
     Item next() {
         Item item = first();
-        if (item == null || (!flight.isEmpty() && flightBytes + item.bytes > WINDOW)) {
+        if (item == null || (!flight.isEmpty() && flightBytes + item.bytes() > WINDOW)) {
             return null;
         }
         // First, because it may fail for want of memory. Then the message waits on.
@@ -177,28 +78,29 @@ final class Outgoing {
         flight.add(item);
         unheard.add(item);
         unheardCasts += item.kind.isCast() ? item.messages : 0;
-        flightBytes += item.bytes;
+        flightBytes += item.bytes();
         return item;
     }
 
     /** What the next one to send counts for the window; 0 if none waits. */
     int nextBytes() {
         Item item = first();
-        return item == null ? 0 : item.bytes;
+        return item == null ? 0 : item.bytes();
     }
 
     /** The first one that waits and is still wanted; null if there is none. */
     private @Nullable Item first() {
         while (!waiting.isEmpty() && waiting.peek().isPointless()) {
-            removeFirst();
+            removeFirst().drop();
         }
         return waiting.peek();
     }
 
-    private void removeFirst() {
+    private Item removeFirst() {
         Item item = waiting.remove();
         waitingMessages -= item.messages;
-        waitingBytes -= item.bytes;
+        waitingBytes -= item.bytes();
+        return item;
     }
 
     /** The number of the last message that must be handled before this one, even if handlers wait for this one. */
@@ -256,7 +158,7 @@ final class Outgoing {
             if (done.answered) {
                 answered--;
             } else {
-                flightBytes -= done.bytes;
+                flightBytes -= done.bytes();
             }
         }
     }
@@ -268,7 +170,7 @@ final class Outgoing {
             if (item.number <= request) {
                 if (item.number == request && !item.answered) {
                     item.answered = true;
-                    flightBytes -= item.bytes;
+                    flightBytes -= item.bytes();
                     answered++;
                 }
                 break;
@@ -283,6 +185,7 @@ final class Outgoing {
     /** Forgets what was sent, to begin again at number 1; keeps what waits. */
     void restart() {
         flight.clear();
+        unheard.forEach(Item::drop);
         unheard.clear();
         repeating.clear();
         unheardCasts = 0;
@@ -310,25 +213,24 @@ final class Outgoing {
 
     /** Removes what waits. */
     void clear(Consumer<Call> lost) {
-        for (Item item : waiting) {
-            if (item.call != null) {
-                lost.accept(item.call);
-            }
-        }
-        waiting.clear();
-        waitingMessages = 0;
-        waitingBytes = 0;
+        clear(item -> true, lost);
     }
 
     /** Removes the runs that wait. */
     void clearRuns(Consumer<Call> lost) {
-        List<Item> all = List.copyOf(waiting);
-        clear(call -> {});
-        for (Item item : all) {
-            if (item.call != null && item.messages > 1) {
-                lost.accept(item.call);
-            } else {
+        clear(item -> item.messages > 1, lost);
+    }
+
+    private void clear(Predicate<Item> which, Consumer<Call> lost) {
+        for (int left = waiting.size(); left > 0; left--) {
+            Item item = removeFirst();
+            if (!which.test(item)) {
                 add(item);
+                continue;
+            }
+            item.drop();
+            if (item.call != null) {
+                lost.accept(item.call);
             }
         }
     }
@@ -376,7 +278,8 @@ final class Outgoing {
 
     /** Whether there is something that the other side has not received, and that takes more than a number. */
     boolean hasContent() {
-        return !waiting.isEmpty() || unheard.stream().anyMatch(item -> item.payload.hasRemaining());
+        return !waiting.isEmpty()
+                || unheard.stream().anyMatch(item -> item.payload().hasRemaining());
     }
 
     /** Whether there is something that the other side has not received. */

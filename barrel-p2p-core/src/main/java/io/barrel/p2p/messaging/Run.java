@@ -4,7 +4,6 @@ import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.Headers;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,7 @@ public final class Run {
     /** The most messages of a run. */
     public static final int MOST = 128;
 
-    private static final int PREFIX = 2;
+    static final int PREFIX = 2;
 
     private Run() {}
 
@@ -36,19 +35,6 @@ public final class Run {
      */
     static int counted(int messages, ByteBuffer payload) {
         return counted(messages, payload.remaining() - (messages > 1 ? messages * PREFIX : 0));
-    }
-
-    /** Puts the contents of messages together. They stay as they are. */
-    public static ByteBuffer of(List<byte[]> contents) {
-        int size = 0;
-        for (byte[] content : contents) {
-            size += PREFIX + content.length;
-        }
-        ByteBuffer run = ByteBuffer.allocate(size);
-        for (byte[] content : contents) {
-            run.putShort((short) content.length).put(content);
-        }
-        return run.flip();
     }
 
     /**

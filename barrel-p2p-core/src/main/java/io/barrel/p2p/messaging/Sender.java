@@ -1,6 +1,5 @@
 package io.barrel.p2p.messaging;
 
-import io.barrel.p2p.messaging.Outgoing.Item;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 

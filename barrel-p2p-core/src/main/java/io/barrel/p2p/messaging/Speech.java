@@ -1,16 +1,13 @@
 package io.barrel.p2p.messaging;
 
 import io.barrel.p2p.messaging.MessageFrame.Kind;
-import io.barrel.p2p.messaging.Outgoing.Item;
 import io.barrel.p2p.wire.NodeId;
-import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Puts frames on links. Each frame also acknowledges what this side has received. If there is no frame to send, one is sent
@@ -35,20 +32,27 @@ final class Speech {
     }
 
     void say(Conversation in, Item item) {
-        say(
+        send(
                 in,
-                item.kind,
-                item.number,
-                item.request,
-                item.timeout(),
-                item.failure,
-                item.detail,
-                item.context(),
-                item.payload(),
-                item.error,
-                item.depth(),
-                item.behind,
-                item.messages);
+                new MessageFrame(
+                        item.kind,
+                        in.caller,
+                        in.address,
+                        in.epoch,
+                        item.number,
+                        item.request,
+                        in.in.received(),
+                        in.in.consumed(),
+                        item.timeout(),
+                        item.failure,
+                        item.detail,
+                        item.context(),
+                        item.payload(),
+                        item.error,
+                        item.depth(),
+                        item.behind,
+                        item.messages,
+                        item.pooled()));
     }
 
     /** Sends a message again that the other side may not have. */
@@ -62,56 +66,42 @@ final class Speech {
 
     /** Asks the other side for the messages after the last one received, which were dropped. */
     void askAgain(Conversation in) {
-        say(in, Kind.AGAIN, 0, 0, 0, null, "", Map.of(), MessageFrame.NO_PAYLOAD, "", 0, 0, 1);
+        say(in, Kind.AGAIN, 0);
     }
 
     void acknowledge(Conversation in) {
-        say(in, Kind.ACK, 0, 0, 0, null, "", Map.of(), MessageFrame.NO_PAYLOAD, "", 0, 0, 1);
+        say(in, Kind.ACK, 0);
     }
 
     void cancel(Conversation in, long request) {
-        say(in, Kind.CANCEL, 0, request, 0, null, "", Map.of(), MessageFrame.NO_PAYLOAD, "", 0, 0, 1);
+        say(in, Kind.CANCEL, request);
     }
 
-    private void say(
-            Conversation in,
-            Kind kind,
-            long number,
-            long request,
-            int timeout,
-            @Nullable MessagingFailure failure,
-            String detail,
-            Map<String, String> context,
-            ByteBuffer payload,
-            String error,
-            int depth,
-            long behind,
-            int messages) {
-        in.in.told();
-        untold.remove(in);
-        longUntold.remove(in);
-        awaited.remove(in);
-        outputs.accept(new ExchangeOutput.SendTo(
-                in.peer,
-                in.lane(),
+    private void say(Conversation in, Kind kind, long request) {
+        send(
+                in,
                 new MessageFrame(
                         kind,
                         in.caller,
                         in.address,
                         in.epoch,
-                        number,
+                        0,
                         request,
                         in.in.received(),
                         in.in.consumed(),
-                        timeout,
-                        failure,
-                        detail,
-                        context,
-                        payload,
-                        error,
-                        depth,
-                        behind,
-                        messages)));
+                        0,
+                        null,
+                        "",
+                        Map.of(),
+                        MessageFrame.NO_PAYLOAD));
+    }
+
+    private void send(Conversation in, MessageFrame frame) {
+        in.in.told();
+        untold.remove(in);
+        longUntold.remove(in);
+        awaited.remove(in);
+        outputs.accept(new ExchangeOutput.SendTo(in.peer, in.lane(), frame));
     }
 
     /** Acknowledges a reply that nobody waits for any more, so that the other node does not keep it. */

@@ -179,7 +179,8 @@ final class NodeExchange {
     private void carryOut(ExchangeOutput output) {
         if (output instanceof ExchangeOutput.SendTo send) {
             if (send.to().equals(self)) {
-                steps.accept(() -> exchange.handle(new ExchangeInput.Received(self, send.frame()), clock.getAsLong()));
+                MessageFrame frame = send.frame().onHeap();
+                steps.accept(() -> exchange.handle(new ExchangeInput.Received(self, frame), clock.getAsLong()));
             } else {
                 outputs.accept(new NodeOutput.SendOn(send.to(), send.lane(), new NodeMessage.OfExchange(send.frame())));
             }

@@ -22,7 +22,8 @@ public final class NodeFrames {
             return new Frame(
                     Protocols.MESSAGE,
                     MessageCodec.header(exchange.frame()),
-                    exchange.frame().payload());
+                    exchange.frame().payload(),
+                    exchange.frame().pooled());
         }
         if (message instanceof NodeMessage.OfMembership membership) {
             return new Frame(Protocols.MEMBERSHIP, MembershipCodec.encode(membership.message()));

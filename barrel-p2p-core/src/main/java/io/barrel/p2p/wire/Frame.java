@@ -1,6 +1,7 @@
 package io.barrel.p2p.wire;
 
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One message on a link's control stream. On the wire: {@code length:4} (of what follows), {@code protocol:1}, payload.
@@ -10,8 +11,13 @@ import java.nio.ByteBuffer;
  *     and not kept by the receiver after the call that delivers it
  * @param rest what follows the payload, and belongs to it for the receiver: content that need not be copied behind a header; empty in a frame
  *     that came
+ * @param pooled the buffer whose content is the rest; null if it is on the heap. Whoever keeps the frame must hold it
  */
-public record Frame(int protocol, ByteBuffer payload, ByteBuffer rest) {
+public record Frame(
+        int protocol,
+        ByteBuffer payload,
+        ByteBuffer rest,
+        @Nullable PooledBuffer pooled) {
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
@@ -33,7 +39,7 @@ public record Frame(int protocol, ByteBuffer payload, ByteBuffer rest) {
 
     /** A frame whose payload is in one piece. */
     public Frame(int protocol, ByteBuffer payload) {
-        this(protocol, payload, NOTHING);
+        this(protocol, payload, NOTHING, null);
     }
 
     /** How long the payload is with the rest, in bytes. */

@@ -14,7 +14,7 @@ import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingConfig;
-import io.barrel.p2p.messaging.Run;
+import io.barrel.p2p.messaging.Runs;
 import io.barrel.p2p.metrics.RequestStatistics;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.transport.ManualLoop;
@@ -84,11 +84,21 @@ class ApplicationMessagesTests {
         return messages.submit(NodeId.of("a@test"), address, ByteBuffer.allocate(1), Map.of(), wantsReply, 1_000);
     }
 
+    /** Sends small messages behind one that goes alone, as the first of a burst does, and has arrived. */
+    private List<CompletableFuture<ByteBuffer>> burst(int count) {
+        CompletableFuture<ByteBuffer> first = send("x", false);
+        List<CompletableFuture<ByteBuffer>> sent =
+                Stream.generate(() -> send("x", false)).limit(count).toList();
+        loop.advance(0);
+        messages.carryOut(new ExchangeOutput.Completed(calls.remove(0), ByteBuffer.allocate(0)));
+        threads.runAll();
+        assertThat(first).isCompleted();
+        return sent;
+    }
+
     @Test
     void smallMessagesGoTogetherUntilTheLoopTakesThem() {
-        List<CompletableFuture<ByteBuffer>> sent =
-                Stream.generate(() -> send("x", false)).limit(100).toList();
-        loop.advance(0);
+        List<CompletableFuture<ByteBuffer>> sent = burst(100);
         CompletableFuture<ByteBuffer> later = send("x", false);
         loop.advance(0);
         assertThat(calls).extracting(Call::messages).containsExactly(100, 1);
@@ -103,25 +113,41 @@ class ApplicationMessagesTests {
 
     @Test
     void thoseBehindARequestOrToAnotherAddressDoNotJoinEarlierOnes() {
-        List<CompletableFuture<ByteBuffer>> sent =
-                List.of(send("x", false), send("x", true), send("x", false), send("x", false), send("y", false));
+        List<CompletableFuture<ByteBuffer>> sent = List.of(
+                send("x", false),
+                send("x", true),
+                send("x", false),
+                send("x", false),
+                send("x", false),
+                send("y", false));
         loop.advance(0);
-        assertThat(calls).extracting(Call::messages).containsExactly(1, 1, 2, 1);
+        assertThat(calls).extracting(Call::messages).containsExactly(1, 1, 1, 2, 1);
         assertThat(sent).noneMatch(CompletableFuture::isDone);
     }
 
     @Test
     void thoseThatCannotGoTogetherGoOneByOneWithTheSameFutures() {
-        List<CompletableFuture<ByteBuffer>> sent =
-                Stream.generate(() -> send("x", false)).limit(3).toList();
-        loop.advance(0);
-        messages.carryOut(new ExchangeOutput.Divide(calls.remove(0), Run.of(Collections.nCopies(3, new byte[1]))));
+        List<CompletableFuture<ByteBuffer>> sent = burst(3);
+        messages.carryOut(new ExchangeOutput.Divide(calls.remove(0), Runs.of(Collections.nCopies(3, new byte[1]))));
         assertThat(calls).extracting(Call::messages).containsExactly(1, 1, 1);
 
         messages.carryOut(new ExchangeOutput.Completed(calls.get(1), ByteBuffer.allocate(0)));
         threads.runAll();
         assertThat(sent).extracting(CompletableFuture::isDone).containsExactly(false, true, false);
         assertThat(messages.status().pending()).isEqualTo(2);
+    }
+
+    @Test
+    void buffersAreTakenOnlyWhileMessagesComeFasterThanTheLoopTakesThem() {
+        burst(2);
+        for (int i = 0; i < 10; i++) {
+            assertThat(send("x", false)).isNotDone();
+            loop.advance(0);
+        }
+
+        assertThat(messages.pool().taken())
+                .as("for the burst, and for the message after it")
+                .isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -15,7 +15,7 @@ import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingConfig;
-import io.barrel.p2p.messaging.Run;
+import io.barrel.p2p.messaging.Runs;
 import io.barrel.p2p.metrics.RequestStatistics;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.transport.ManualLoop;
@@ -73,7 +73,7 @@ class InboxesTests implements ExchangePorts {
 
     private void receive(NodeId from, Kind kind, long number, ByteBuffer payload, int count) {
         MessageFrame frame = new MessageFrame(
-                kind, true, "x", 1, number, 0, 0, 0, 10_000, null, "", Map.of(), payload, "", 0, 0, count);
+                kind, true, "x", 1, number, 0, 0, 0, 10_000, null, "", Map.of(), payload, "", 0, 0, count, null);
         messages.feed(new ExchangeInput.Received(from, frame));
     }
 
@@ -87,10 +87,11 @@ class InboxesTests implements ExchangePorts {
         List<byte[]> payloads = IntStream.rangeClosed(1, count)
                 .mapToObj(i -> payload(i).array())
                 .toList();
-        receive(from, Kind.CASTS, 1, Run.of(payloads), count);
+        receive(from, Kind.CASTS, 1, Runs.of(payloads), count);
     }
 
     private void runAll() {
+        loop.advance(0);
         thread.runAll();
         loop.advance(0);
         thread.runAll();
@@ -125,6 +126,20 @@ class InboxesTests implements ExchangePorts {
         runAll();
 
         assertThat(handled).containsExactly("a1", "b1", "a2", "b2", "a3", "a4");
+    }
+
+    @Test
+    void messagesWithoutAReplyGetTheirThreadWhenTheLoopHasReadAllThatCame() {
+        handle(1);
+        receive(A, Kind.CAST, 1, payload(1), 1);
+        receive(B, 1);
+        thread.runAll();
+        assertThat(handled).containsExactly("b1");
+
+        receive(A, Kind.CAST, 2, payload(2), 1);
+        runAll();
+
+        assertThat(handled).containsExactly("b1", "a1", "a2");
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
+import io.barrel.p2p.wire.BufferPool;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ class ExchangeFuzzTests implements ExchangePorts {
 
     private static final List<NodeId> PEERS = List.of(NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> ADDRESSES = List.of("a", "b", "unhandled");
+    private static final List<Integer> SIZES = List.of(300_000, BufferPool.WORTHWHILE, 1, 1, 1, 1, 1, 1);
     private static final List<MessagingFailure> FAILURES = List.of(MessagingFailure.values());
 
     /** Those that the answering side can tell of. */
@@ -43,7 +45,9 @@ class ExchangeFuzzTests implements ExchangePorts {
     /** So little that some messages and replies find no room. */
     private final Memory memory = new Memory(0);
 
-    private final Exchange exchange = new Exchange(MessagingConfig.DEFAULT, this, outputs::add);
+    private final BufferPool pool = new BufferPool();
+    private final Exchange exchange =
+            new Exchange(MessagingConfig.DEFAULT, this, output -> outputs.add(ExchangeNet.kept(output)));
     private long now;
 
     @Override
@@ -98,6 +102,7 @@ class ExchangeFuzzTests implements ExchangePorts {
         assertThat(ended).containsExactlyInAnyOrderElementsOf(calls);
         assertThat(exchange.pending()).isZero();
         assertThat(memory.received().used()).as("memory taken after the stop").isZero();
+        assertThat(pool.taken()).as("buffers taken after the stop").isZero();
     }
 
     private void step(FuzzedRandom random) {
@@ -118,16 +123,17 @@ class ExchangeFuzzTests implements ExchangePorts {
                 Call call = new Call(
                         peer,
                         random.any(ADDRESSES),
-                        ByteBuffer.allocate(random.nextInt(8) == 0 ? 300_000 : 1),
+                        ByteBuffer.allocate(random.any(SIZES)),
                         Map.of(),
                         random.nextBoolean(),
                         1 + random.nextInt(30_000),
                         delivered.isEmpty() || random.nextBoolean() ? null : random.any(delivered));
+                call.copyPayload(pool);
                 submit(call);
                 if (random.nextBoolean()) {
                     int messages = 2 + random.nextInt(20);
-                    ByteBuffer run = Run.of(Collections.nCopies(messages, new byte[random.nextInt(300)]));
-                    submit(new Call(random.any(PEERS), random.any(ADDRESSES), run, messages, 1_000));
+                    List<byte[]> run = Collections.nCopies(messages, new byte[random.nextInt(300)]);
+                    submit(Runs.call(pool, random.any(PEERS), random.any(ADDRESSES), run, 1_000));
                 }
             }
             case 7 -> {
@@ -210,7 +216,7 @@ class ExchangeFuzzTests implements ExchangePorts {
         boolean refuses = kind == Kind.FAILURE || kind == Kind.REFUSED;
         int messages = kind == Kind.CASTS ? 2 + random.nextInt(5) : 1;
         ByteBuffer payload = kind == Kind.CASTS
-                ? Run.of(Collections.nCopies(messages, new byte[1]))
+                ? Runs.of(Collections.nCopies(messages, new byte[1]))
                 : ByteBuffer.allocate(random.nextInt(16) == 0 ? 400_000 : random.nextInt(3));
         return new MessageFrame(
                 kind,
@@ -229,6 +235,7 @@ class ExchangeFuzzTests implements ExchangePorts {
                 "",
                 caller ? random.nextInt(40) : 0,
                 caller && kind.isNumbered() ? random.small() : 0,
-                messages);
+                messages,
+                null);
     }
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.messaging;
 
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
+import io.barrel.p2p.wire.BufferPool;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +67,8 @@ final class ExchangeNet {
         @Nullable
         Consumer<ExchangeOutput> handling;
 
+        final BufferPool pool = new BufferPool();
+
         long incarnation = 1;
         boolean reachable = true;
 
@@ -84,7 +87,7 @@ final class ExchangeNet {
         Node(String name, MessagingConfig config, Memory memory) {
             id = NodeId.of(name + "@h");
             this.memory = memory;
-            exchange = new Exchange(config, this, this::act);
+            exchange = new Exchange(config, this, output -> act(kept(output)));
         }
 
         @Override
@@ -144,10 +147,10 @@ final class ExchangeNet {
 
         /** Sends messages that go together. */
         Call send(Node to, String address, List<String> texts) {
-            ByteBuffer run = Run.of(texts.stream()
+            List<byte[]> contents = texts.stream()
                     .map(text -> text.getBytes(StandardCharsets.UTF_8))
-                    .toList());
-            Call call = new Call(to.id, address, run, texts.size(), 10_000);
+                    .toList();
+            Call call = Runs.call(pool, to.id, address, contents, 10_000);
             handle(new ExchangeInput.Submit(call));
             return call;
         }
@@ -158,7 +161,7 @@ final class ExchangeNet {
 
         Call submit(Node to, String address, String text, boolean wantsReply, long timeout) {
             Call call = new Call(to.id, address, bytes(text), Map.of(), wantsReply, timeout);
-            call.copyPayload();
+            call.copyPayload(pool);
             handle(new ExchangeInput.Submit(call));
             return call;
         }
@@ -239,8 +242,8 @@ final class ExchangeNet {
         private void run(Delivery delivery) {
             Message message = delivery.message();
             if (delivery.messages() > 1) {
-                for (Delivery next = delivery.next(); next != null; next = delivery.next()) {
-                    note(next.message());
+                for (Message next = delivery.next(); next != null; next = delivery.next()) {
+                    note(next);
                 }
             } else if (!delivery.isCancelled()) {
                 note(message);
@@ -375,5 +378,12 @@ final class ExchangeNet {
             event.action().run();
         }
         now = until;
+    }
+
+    /** An output that may be kept when the exchange has gone on. */
+    static ExchangeOutput kept(ExchangeOutput output) {
+        return output instanceof ExchangeOutput.SendTo send
+                ? new ExchangeOutput.SendTo(send.to(), send.lane(), send.frame().onHeap())
+                : output;
     }
 }

@@ -58,9 +58,9 @@ class MessageCodecTests {
     }
 
     private static MessageFrame casts(List<ByteBuffer> casts) {
-        ByteBuffer run = Run.of(casts.stream().map(MessageCodecTests::array).toList());
+        ByteBuffer run = Runs.of(casts.stream().map(MessageCodecTests::array).toList());
         return new MessageFrame(
-                Kind.CASTS, true, "address", -1, 7, 0, 5, 4, 0, null, "", Map.of(), run, "", 0, 0, casts.size());
+                Kind.CASTS, true, "address", -1, 7, 0, 5, 4, 0, null, "", Map.of(), run, "", 0, 0, casts.size(), null);
     }
 
     private static byte[] array(ByteBuffer content) {

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -182,10 +181,12 @@ class RunTests {
         a.send(b, "echo", THREE);
         net.run(100);
         Delivery run = runs.get(0);
-        Delivery first = Objects.requireNonNull(run.next());
+        assertThat(run.next()).isNotNull();
+        Delivery first = run.handled();
         b.handle(new ExchangeInput.Submit(
                 new Call(a.id, "echo", ExchangeNet.bytes("q"), Map.of(), true, 10_000, first)));
         assertThat(run.waits()).isTrue();
+        assertThat(run.goesOn()).isTrue();
         run.next();
         assertThat(run.waits()).isFalse();
     }
@@ -199,7 +200,8 @@ class RunTests {
         Delivery run = delivered.get(0);
         assertThat(run.begin()).isEqualTo(Delivery.Beginning.NOW);
         assertThat(run.goesOn()).isTrue();
-        Delivery first = Objects.requireNonNull(run.next());
+        assertThat(run.next()).isNotNull();
+        Delivery first = run.handled();
 
         // Its handler asks a, whose handler asks this conversation again.
         a.slow.add("echo");

@@ -1,16 +1,22 @@
 package io.barrel.p2p.transport.quic;
 
+import io.barrel.p2p.wire.BufferPool;
 import io.barrel.p2p.wire.Frame;
+import io.barrel.p2p.wire.PooledBuffer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.incubator.codec.quic.QuicStreamChannel;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The outbound half of a stream of frames. Frames gather in one buffer, which leaves at the end of the loop's turn, or when
  * the write before it was taken: QUIC makes packets of each write, so small frames share them. What is written before there
- * is a stream waits for it.
+ * is a stream waits for it. A large frame in a pooled buffer is not copied, and is a write of its own.
  */
 final class FrameWriter {
 
@@ -28,11 +34,25 @@ final class FrameWriter {
     private final Runnable onTaken;
     private final Runnable onFailure;
 
-    private @Nullable QuicStreamChannel stream;
+    /** What is written before {@link #gathered}. */
+    private final Queue<Write> ready = new ArrayDeque<>();
+
+    private int readyBytes;
+    private @Nullable Channel stream;
     private @Nullable ByteBuf gathered;
     private int inFlight;
     private boolean flushScheduled;
     private boolean closed;
+
+    /** Whole frames, and the buffer that is held for them; null if they have one of their own. */
+    private record Write(ByteBuf bytes, @Nullable PooledBuffer pooled) {
+
+        void end() {
+            if (pooled != null) {
+                pooled.endSending();
+            }
+        }
+    }
 
     /**
      * A writer to a stream that is not open yet.
@@ -51,12 +71,12 @@ final class FrameWriter {
     }
 
     /** Writes to that stream from now on. */
-    void attach(QuicStreamChannel opened) {
+    void attach(Channel opened) {
         stream = opened;
         flush();
     }
 
-    /** Takes a copy of a frame; false if too much waits already. */
+    /** Takes a frame, which the caller need not keep; false if too much waits already. */
     boolean write(Frame frame) {
         int size = FrameReader.HEADER + frame.size();
         if (waiting() + size > MAX_WAITING) {
@@ -65,13 +85,9 @@ final class FrameWriter {
         if (closed) {
             return true;
         }
-        if (gathered == null) {
-            gathered = allocator.directBuffer(size < LARGE ? Math.max(size, SMALLEST_BUFFER) : size + ahead);
+        if (!hold(frame)) {
+            gather(frame, size);
         }
-        gathered.writeInt(1 + frame.size())
-                .writeByte(frame.protocol())
-                .writeBytes(frame.payload().duplicate())
-                .writeBytes(frame.rest().duplicate());
         if (!flushScheduled && inFlight == 0) {
             flushScheduled = true;
             afterRead.execute(this::flush);
@@ -79,9 +95,51 @@ final class FrameWriter {
         return true;
     }
 
+    /** Puts the header before the content of a frame, where that is; false if the frame must be copied. */
+    private boolean hold(Frame frame) {
+        PooledBuffer pooled = frame.pooled();
+        if (pooled == null || frame.size() < BufferPool.WORTHWHILE) {
+            return false;
+        }
+        ByteBuffer whole =
+                pooled.beginSending(FrameReader.HEADER + frame.payload().remaining());
+        if (whole == null) {
+            return false;
+        }
+        whole.putInt(1 + frame.size())
+                .put((byte) frame.protocol())
+                .put(frame.payload().duplicate())
+                .clear();
+        endGathering();
+        add(new Write(Unpooled.wrappedBuffer(whole), pooled));
+        return true;
+    }
+
+    private void gather(Frame frame, int size) {
+        if (gathered == null) {
+            gathered = allocator.directBuffer(size < LARGE ? Math.max(size, SMALLEST_BUFFER) : size + ahead);
+        }
+        gathered.writeInt(1 + frame.size())
+                .writeByte(frame.protocol())
+                .writeBytes(frame.payload().duplicate())
+                .writeBytes(frame.rest().duplicate());
+    }
+
+    private void endGathering() {
+        if (gathered != null) {
+            add(new Write(gathered, null));
+            gathered = null;
+        }
+    }
+
+    private void add(Write write) {
+        ready.add(write);
+        readyBytes += write.bytes().readableBytes();
+    }
+
     /** Bytes that the stream has not taken. */
     int waiting() {
-        return inFlight + (gathered == null ? 0 : gathered.readableBytes());
+        return inFlight + readyBytes + (gathered == null ? 0 : gathered.readableBytes());
     }
 
     /** Whether the stream has not taken a write yet. */
@@ -91,29 +149,40 @@ final class FrameWriter {
 
     private void flush() {
         flushScheduled = false;
-        ByteBuf next = gathered;
-        if (next == null || stream == null || inFlight > 0 || closed) {
+        Channel open = stream;
+        if (open == null || inFlight > 0 || closed) {
             return;
         }
-        gathered = null;
-        inFlight = next.readableBytes();
-        stream.writeAndFlush(next).addListener(written -> {
-            inFlight = 0;
-            if (written.isSuccess()) {
-                flush();
-                onTaken.run();
-            } else if (!closed) {
-                onFailure.run();
-            }
-        });
+        endGathering();
+        // All are in flight before the first is taken, so that no other flush begins in between.
+        inFlight = readyBytes;
+        readyBytes = 0;
+        for (int left = ready.size(); left > 0 && !closed; left--) {
+            Write write = ready.remove();
+            int size = write.bytes().readableBytes();
+            open.writeAndFlush(write.bytes()).addListener(written -> taken(write, size, written.isSuccess()));
+        }
+    }
+
+    private void taken(Write write, int size, boolean success) {
+        write.end();
+        inFlight -= size;
+        if (success && inFlight == 0) {
+            flush();
+            onTaken.run();
+        } else if (!success && !closed) {
+            onFailure.run();
+        }
     }
 
     /** Drops what has not been handed to the stream. */
     void close() {
         closed = true;
-        if (gathered != null) {
-            gathered.release();
-            gathered = null;
+        endGathering();
+        for (Write write = ready.poll(); write != null; write = ready.poll()) {
+            write.bytes().release();
+            write.end();
         }
+        readyBytes = 0;
     }
 }

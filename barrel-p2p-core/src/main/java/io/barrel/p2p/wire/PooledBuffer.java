@@ -1,0 +1,80 @@
+package io.barrel.p2p.wire;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One use of a buffer of a {@link BufferPool}. It has room for a header before its content. The memory goes back to the pool when the last holder
+ * has released it, and views of it must not be used from then on.
+ */
+public final class PooledBuffer {
+
+    /** The longest header that fits before the content, in bytes. */
+    public static final int HEADROOM = 1 << 10;
+
+    private final ByteBuffer memory;
+    private final Consumer<ByteBuffer> pool;
+    private final AtomicInteger holders = new AtomicInteger(1);
+    private int start = HEADROOM;
+    private int length;
+    private boolean sending;
+
+    PooledBuffer(ByteBuffer memory, Consumer<ByteBuffer> pool) {
+        this.memory = memory;
+        this.pool = pool;
+    }
+
+    /** A view of all the room for content. Any thread. */
+    public ByteBuffer room() {
+        return memory.slice(HEADROOM, memory.capacity() - HEADROOM);
+    }
+
+    /** Says which part of the {@linkplain #room room} is the content, and returns a view of it. Once, before it is sent. */
+    public ByteBuffer content(int offset, int bytes) {
+        start = HEADROOM + offset;
+        length = bytes;
+        return memory.slice(start, length);
+    }
+
+    /** Adds a holder; false if the memory has gone back to the pool. Any thread. */
+    public boolean retain() {
+        return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
+    }
+
+    /**
+     * Removes a holder. Any thread.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public void release() {
+        int before = holders.getAndUpdate(count -> Math.max(0, count - 1));
+        if (before == 0) {
+            throw new IllegalStateException("a buffer was released more often than it was held");
+        }
+        if (before == 1) {
+            pool.accept(memory);
+        }
+    }
+
+    /**
+     * Holds the buffer for a stream, until {@link #endSending}. On the loop.
+     *
+     * @param header length in bytes
+     * @return room for the header, followed by the content; null if the header is too long, or another stream still reads the one before
+     */
+    public @Nullable ByteBuffer beginSending(int header) {
+        if (sending || header > HEADROOM || !retain()) {
+            return null;
+        }
+        sending = true;
+        return memory.slice(start - header, header + length);
+    }
+
+    /** The stream has taken all of it, or never will. On the loop. */
+    public void endSending() {
+        sending = false;
+        release();
+    }
+}
