@@ -267,10 +267,11 @@ final class Inboxes {
             if (size.getAndIncrement() > 0) {
                 return;
             }
-            if (delivery.message().wantsReply()) {
+            if (delivery.message().wantsReply() && undone == 1) {
                 start();
             } else {
-                // Nobody waits for it, and one wake-up then serves all that the loop reads in this turn.
+                // More are likely to come, or nobody waits for it: one wake-up then serves all that the loop reads in
+                // this turn.
                 loop.execute(this::startLate);
             }
         }
@@ -334,7 +335,7 @@ final class Inboxes {
                 if (size.decrementAndGet() == 0) {
                     return;
                 }
-            } while (handled < SLICE && !isTurnOver());
+            } while ((handled < SLICE || ready.isEmpty()) && !isTurnOver());
             start();
         }
     }

@@ -7,15 +7,13 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 
 /** Measures the start of a {@link WebApplication} without the starter and with it, in turn (benchmarks/README.md). */
 public final class Starts {
-
-    private static final List<Figure> FIGURES =
-            List.of(new Figure("Until the application runs", "ms"), new Figure("Processor time until then", "ms"));
 
     /** In the paths of the starter and of what it brings. */
     private static final List<String> BROUGHT = List.of(
@@ -31,30 +29,76 @@ public final class Starts {
         Files.writeString(
                 output,
                 Pair.heading(settings.rounds() + " starts of each")
-                        + Comparison.table(run(settings), "Without the starter", "With it"));
+                        + Comparison.table(
+                                Stream.concat(run(settings, false).stream(), run(settings, true).stream())
+                                        .toList(),
+                                "Without the starter",
+                                "With it"));
         System.out.println(Files.readString(output));
     }
 
-    /** The first start of each does not count: in it, the node makes its keys. */
-    static List<Comparison> run(Settings settings) throws IOException, InterruptedException {
-        String all = System.getProperty("java.class.path");
-        String plain = Stream.of(all.split(File.pathSeparator, -1))
+    /**
+     * The first start of each does not count: in it, the node makes its keys.
+     *
+     * @param archived whether the classes come from an archive for class data sharing
+     */
+    static List<Comparison> run(Settings settings, boolean archived) throws IOException, InterruptedException {
+        List<String> all = List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+        List<String> plain = all.stream()
                 .filter(entry -> BROUGHT.stream().noneMatch(entry::contains))
-                .collect(Collectors.joining(File.pathSeparator));
+                .toList();
+        String how = archived ? ", with an archive of classes" : "";
+        List<Figure> figures = List.of(
+                new Figure("Until the application runs" + how, "ms"),
+                new Figure("Processor time until then" + how, "ms"));
         try (WorkDirectory work = WorkDirectory.create()) {
             Path log = settings.output().resolveSibling("start.log");
-            return Comparison.measure(
-                    FIGURES, time -> start(plain, work.path(), log), time -> start(all, work.path(), log), settings);
+            ProcessBuilder without = command(plain, work.path().resolve("without"), log, archived);
+            ProcessBuilder with = command(all, work.path().resolve("with"), log, archived);
+            return Comparison.measure(figures, time -> start(without, log), time -> start(with, log), settings);
         }
     }
 
-    private static double[] start(String classPath, Path directory, Path log) throws InterruptedException {
-        ProcessBuilder builder = Jvm.of(
-                        WebApplication.class,
-                        classPath,
-                        List.of(),
-                        List.of("--barrel.p2p.bind-address=127.0.0.1", "--barrel.p2p.data-dir=" + directory))
+    private static ProcessBuilder command(List<String> classPath, Path directory, Path log, boolean archived)
+            throws IOException, InterruptedException {
+        if (!archived) {
+            return command(classPath, directory, log, List.of());
+        }
+        List<String> jars = jars(classPath, Files.createDirectories(directory));
+        Path archive = directory.resolve("classes.jsa");
+        // The training run of Spring Boot's manual.
+        List<String> training = List.of("-XX:ArchiveClassesAtExit=" + archive, "-Dspring.context.exit=onRefresh");
+        command(jars, directory, log, training)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+        return command(jars, directory, log, List.of("-Xshare:on", "-XX:SharedArchiveFile=" + archive));
+    }
+
+    private static ProcessBuilder command(List<String> classPath, Path directory, Path log, List<String> options) {
+        List<String> arguments =
+                List.of("--barrel.p2p.bind-address=127.0.0.1", "--barrel.p2p.data-dir=" + directory.resolve("data"));
+        return Jvm.of(WebApplication.class, String.join(File.pathSeparator, classPath), options, arguments)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    }
+
+    /** The same class path with a jar in place of each directory, because the JVM archives no classes of directories. */
+    private static List<String> jars(List<String> classPath, Path directory) throws IOException {
+        ToolProvider tool = ToolProvider.findFirst("jar").orElseThrow();
+        List<String> jars = new ArrayList<>();
+        for (String entry : classPath) {
+            boolean packed = !Files.isDirectory(Path.of(entry));
+            String jar =
+                    packed ? entry : directory.resolve(jars.size() + ".jar").toString();
+            if (!packed && tool.run(System.out, System.err, "cf", jar, "-C", entry, ".") != 0) {
+                throw new IOException("No jar could be made of " + entry);
+            }
+            jars.add(jar);
+        }
+        return jars;
+    }
+
+    private static double[] start(ProcessBuilder builder, Path log) throws InterruptedException {
         try {
             Process process = builder.start();
             try {

@@ -16,7 +16,7 @@ class StartsTests {
 
     @Test
     void nodeStartsInOneOfThem(@TempDir Path directory) throws IOException, InterruptedException {
-        Starts.run(new Settings(0, Duration.ZERO, Duration.ZERO, directory.resolve("start.md")));
+        Starts.run(new Settings(0, Duration.ZERO, Duration.ZERO, directory.resolve("start.md")), false);
 
         assertThat(Files.readString(directory.resolve("start.log")))
                 .containsOnlyOnce("cookie is the well-known default");

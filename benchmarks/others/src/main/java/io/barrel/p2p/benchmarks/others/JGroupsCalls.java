@@ -64,7 +64,17 @@ final class JGroupsCalls implements Calls {
         }
     }
 
-    private record Calling(MessageDispatcher dispatcher, Address called) implements Caller {
+    private static final class Calling implements Caller {
+
+        private final MessageDispatcher dispatcher;
+        private final Address called;
+        private final Window window =
+                new Window(() -> request(ByteBuffer.allocate(0)).thenApply(Tally.Counts::of));
+
+        Calling(MessageDispatcher dispatcher, Address called) {
+            this.dispatcher = dispatcher;
+            this.called = called;
+        }
 
         @Override
         public CompletableFuture<ByteBuffer> request(ByteBuffer payload) {
@@ -77,11 +87,13 @@ final class JGroupsCalls implements Calls {
             }
         }
 
-        /** Blocks while the other process has too much to do. */
+        /** Its flow control counts bytes only, so that small messages would overflow its queue, be dropped, and be sent again later. */
         @Override
         public void send(ByteBuffer payload, Consumer<@Nullable Throwable> done) {
             try {
+                window.add(payload.remaining());
                 dispatcher.sendMessage(message(payload), RequestOptions.ASYNC());
+                window.awaitRoom();
                 done.accept(null);
             } catch (Exception e) {
                 done.accept(e);
