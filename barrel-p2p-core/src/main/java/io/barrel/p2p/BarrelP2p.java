@@ -62,7 +62,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -97,7 +96,9 @@ public final class BarrelP2p implements AutoCloseable {
     private final StoreStatus store = new StoreStatus();
     private final Memory memory;
     private final MeterBinder metrics;
-    private volatile @Nullable NodeEngine engine;
+
+    /** Kept as it is returned, so that reads allocate nothing. */
+    private volatile Optional<NodeEngine> engine = Optional.empty();
 
     /** How often it was started. Guarded by this. */
     private int starts;
@@ -185,9 +186,9 @@ public final class BarrelP2p implements AutoCloseable {
      * @throws io.barrel.p2p.error.InvalidConfigurationException if a contact cannot be read
      */
     public synchronized void start() {
-        if (engine == null) {
+        if (engine.isEmpty()) {
             int start = ++starts;
-            engine = new NodeAssembly(
+            engine = Optional.of(new NodeAssembly(
                             config,
                             runtime,
                             listeners,
@@ -201,7 +202,7 @@ public final class BarrelP2p implements AutoCloseable {
                             acceptor,
                             store,
                             new OutOfMemoryRestart(() -> restart(start)))
-                    .start();
+                    .start());
             services.started();
             clients.started();
         }
@@ -212,14 +213,14 @@ public final class BarrelP2p implements AutoCloseable {
      * seconds at most. Does nothing if the node does not run.
      */
     public synchronized void stop() {
-        NodeEngine running = engine;
+        NodeEngine running = engine.orElse(null);
         if (running != null) {
             try {
                 running.stop();
             } finally {
                 notRunning.stopped();
                 clients.ended();
-                engine = null;
+                engine = Optional.empty();
                 clients.stopped();
             }
         }
@@ -227,7 +228,7 @@ public final class BarrelP2p implements AutoCloseable {
 
     /** Stops and starts the node, unless it was stopped since that start. What it could not stop for want of memory is let go. */
     private synchronized void restart(int start) {
-        if (engine != null && start == starts) {
+        if (engine.isPresent() && start == starts) {
             new Ending().step(this::stop);
             try {
                 start();
@@ -423,7 +424,7 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     private Optional<NodeEngine> running() {
-        return Optional.ofNullable(engine);
+        return engine;
     }
 
     private NodeEngine require() {

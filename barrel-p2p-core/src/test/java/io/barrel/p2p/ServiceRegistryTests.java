@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.event.ServiceUnregistered;
@@ -15,6 +16,7 @@ import io.barrel.p2p.service.NoSuchServiceException;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.wire.NodeId;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -164,5 +166,26 @@ class ServiceRegistryTests extends LocalNodesTest {
         first.close();
         services(0).register("x", Map.of(), echo);
         await().until(() -> services(2).lookup("x").size() == 1);
+    }
+
+    @Test
+    void lookUpAllocatesNothing() {
+        register(1);
+        offeredBy(1);
+        ServiceRegistry services = services(0);
+        ThreadMXBean allocations = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        int lookUps = 1_000;
+        int found = 0;
+
+        long before = allocations.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < lookUps; i++) {
+            found += services.lookup("prices").size();
+        }
+        long allocated = allocations.getCurrentThreadAllocatedBytes() - before;
+
+        assertThat(found).isEqualTo(lookUps);
+        assertThat(allocated / lookUps)
+                .as("bytes for each, where the smallest object has 16")
+                .isLessThan(8);
     }
 }

@@ -270,8 +270,7 @@ final class Inboxes {
             if (delivery.message().wantsReply() && undone == 1) {
                 start();
             } else {
-                // More are likely to come, or nobody waits for it: one wake-up then serves all that the loop reads in
-                // this turn.
+                // More may come, or nobody waits: one wake-up then serves all that the loop reads in this turn.
                 loop.execute(this::startLate);
             }
         }

@@ -137,7 +137,8 @@ public final class ServiceRegistryClient implements ServiceRegistry {
     }
 
     private List<ServiceInstance> instances(String service) {
-        return running.get().map(node -> view(node).lookup(service)).orElse(List.of());
+        ServicePort node = running.get().orElse(null);
+        return node == null ? List.of() : view(node).lookup(service);
     }
 
     @Override
@@ -152,9 +153,8 @@ public final class ServiceRegistryClient implements ServiceRegistry {
     }
 
     private List<ServiceInstance> unsuspected(List<ServiceInstance> instances) {
-        return running.get()
-                .map(node -> unsuspected(instances, node::isSuspected))
-                .orElse(instances);
+        ServicePort node = running.get().orElse(null);
+        return node == null || instances.size() == 1 ? instances : unsuspected(instances, node::isSuspected);
     }
 
     /** The instances that are not suspected; all if every one is. */

@@ -87,11 +87,11 @@ final class JGroupsCalls implements Calls {
             }
         }
 
-        /** Its flow control counts bytes only, so that small messages would overflow its queue, be dropped, and be sent again later. */
+        /** Its flow control limits bytes, and the window the number of messages: without that, small ones are ten times slower. */
         @Override
         public void send(ByteBuffer payload, Consumer<@Nullable Throwable> done) {
             try {
-                window.add(payload.remaining());
+                window.add(0);
                 dispatcher.sendMessage(message(payload), RequestOptions.ASYNC());
                 window.awaitRoom();
                 done.accept(null);
