@@ -72,9 +72,7 @@ final class Item {
 
     /** Drops the payload, and returns one that may be kept. */
     ByteBuffer takePayload() {
-        ByteBuffer kept = pooled == null
-                ? payload
-                : ByteBuffer.allocate(payload.remaining()).put(payload).flip();
+        ByteBuffer kept = pooled == null ? payload : MessageCodec.copy(payload);
         drop();
         return kept;
     }

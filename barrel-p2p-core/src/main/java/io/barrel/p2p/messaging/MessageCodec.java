@@ -171,7 +171,8 @@ public final class MessageCodec {
                 null));
     }
 
-    private static ByteBuffer copy(ByteBuffer bytes) {
+    /** A read-only copy on the heap. The position of the original moves to its end. */
+    static ByteBuffer copy(ByteBuffer bytes) {
         return ByteBuffer.allocate(bytes.remaining()).put(bytes).flip().asReadOnlyBuffer();
     }
 

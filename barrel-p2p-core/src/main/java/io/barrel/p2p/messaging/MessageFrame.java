@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param depth how many handlers wait for it, in a chain of requests; 0 if no handler sent it
  * @param behind number of the message that must be finished before this one is handled out of order; 0 if there is none
  * @param messages how many it has: more than 1 in {@code CASTS} only
- * @param pooled the buffer whose content is the payload; null if it is on the heap. Whoever keeps the frame must hold it
+ * @param pooled the buffer whose content is the payload; null if that is on the heap. To keep the frame, retain the buffer or
+ *     use {@link #onHeap}
  */
 public record MessageFrame(
         Kind kind,
@@ -95,9 +96,6 @@ public record MessageFrame(
         if (pooled == null) {
             return this;
         }
-        ByteBuffer copy = ByteBuffer.allocate(payload.remaining())
-                .put(payload.duplicate())
-                .flip();
         return new MessageFrame(
                 kind,
                 caller,
@@ -111,7 +109,7 @@ public record MessageFrame(
                 failure,
                 detail,
                 context,
-                copy.asReadOnlyBuffer(),
+                MessageCodec.copy(payload.duplicate()),
                 error,
                 depth,
                 behind,

@@ -74,7 +74,7 @@ public final class RunWriter {
         return pooled;
     }
 
-    /** Releases the memory of a run that is not sent. */
+    /** Releases the pooled buffer once, if there is one. */
     public void release() {
         if (pooled != null) {
             pooled.release();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     and not kept by the receiver after the call that delivers it
  * @param rest what follows the payload, and belongs to it for the receiver: content that need not be copied behind a header; empty in a frame
  *     that came
- * @param pooled the buffer whose content is the rest; null if it is on the heap. Whoever keeps the frame must hold it
+ * @param pooled the buffer whose content is the rest; null if that is on the heap. To keep the frame, retain the buffer
  */
 public record Frame(
         int protocol,

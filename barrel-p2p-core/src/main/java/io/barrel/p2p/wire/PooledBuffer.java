@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class PooledBuffer {
 
     /** The longest header that fits before the content, in bytes. */
-    public static final int HEADROOM = 1 << 10;
+    static final int HEADROOM = 1 << 10;
 
     private final ByteBuffer memory;
     private final Consumer<ByteBuffer> pool;

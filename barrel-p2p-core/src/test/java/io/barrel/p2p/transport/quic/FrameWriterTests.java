@@ -108,7 +108,7 @@ class FrameWriterTests {
     @Test
     void smallContentAndContentWithALongHeaderAreCopied() {
         Stream stream = new Stream();
-        Frame[] frames = {pooled(10, 100), pooled(PooledBuffer.HEADROOM, BufferPool.WORTHWHILE)};
+        Frame[] frames = {pooled(10, 100), pooled(1_024, BufferPool.WORTHWHILE)};
 
         stream.send(frames);
         List.of(frames).forEach(FrameWriterTests::release);
