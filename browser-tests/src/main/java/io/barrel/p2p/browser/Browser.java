@@ -182,11 +182,15 @@ public final class Browser implements AutoCloseable {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** The errors that the browser has logged since the last call: of scripts, of loading, and of the content security policy. */
+    /**
+     * The errors that the browser has logged since the last call: of scripts, of loading, and of the content security policy. A missing
+     * {@code /favicon.ico} is left out: the browser asks for it by itself, at any time after a page without an icon, such as an error page.
+     */
     public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
                 .map(LogEntry::getMessage)
+                .filter(message -> !message.contains("/favicon.ico - "))
                 .toList();
     }
 

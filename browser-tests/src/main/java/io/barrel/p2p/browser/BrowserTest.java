@@ -3,7 +3,9 @@ package io.barrel.p2p.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -32,6 +34,21 @@ public abstract class BrowserTest {
     @AfterEach
     final void nothingElseWasRefusedOrWentWrong() {
         assertThat(browser().complaints()).isEmpty();
+    }
+
+    /** Waits until the browser has logged one error, which must contain all the given texts. The log may be later than the page. */
+    protected final void awaitComplaint(String... texts) {
+        assertThat(awaitComplaints(1)).singleElement().asString().contains(texts);
+    }
+
+    /** Waits until the browser has logged at least that many errors, and returns all of them. */
+    protected final List<String> awaitComplaints(int count) {
+        List<String> logged = new CopyOnWriteArrayList<>();
+        Page.awaitPage(() -> {
+            logged.addAll(browser().complaints());
+            assertThat(logged).hasSizeGreaterThanOrEqualTo(count);
+        });
+        return logged;
     }
 
     protected final Browser browser() {

@@ -160,7 +160,7 @@ class BoardPageIT extends BrowserTest {
         assertThat(page.written()).hasSize(MessageBoard.LONGEST + 1);
         assertThat(page.hasFocus(BoardPage.FIELD)).isTrue();
         assertThat(page.posts()).isEqualTo(before);
-        assertThat(browser().complaints()).singleElement().asString().contains("/api/messages", "400");
+        awaitComplaint("/api/messages", "400");
 
         browser().press(Keys.BACK_SPACE);
         browser().press(Keys.ENTER);
@@ -294,7 +294,7 @@ class BoardPageIT extends BrowserTest {
         awaitPage(() -> assertThat(page.status()).isEqualTo("Live"));
         assertThat(page.isAsItWasOpened()).isTrue();
         assertThat(page.posts()).as("what this run of the node heard").isEmpty();
-        assertThat(browser().complaints()).isNotEmpty().allMatch(text -> text.contains("net::ERR_"));
+        assertThat(awaitComplaints(1)).allMatch(text -> text.contains("net::ERR_"));
     }
 
     private static void awaitWhileFrozen(NodeProcess node, ThrowingRunnable assertion)
@@ -337,9 +337,7 @@ class BoardPageIT extends BrowserTest {
         browser().press(Keys.ENTER);
         awaitPage(() -> assertThat(page.posts()).startsWith(name(all.get(0)) + ": patience"));
         assertThat(page.isAsItWasOpened()).isTrue();
-        assertThat(browser().complaints())
-                .isNotEmpty()
-                .allMatch(text -> text.contains("net::ERR_INTERNET_DISCONNECTED"));
+        assertThat(awaitComplaints(1)).allMatch(text -> text.contains("net::ERR_INTERNET_DISCONNECTED"));
     }
 
     @Test
@@ -357,11 +355,7 @@ class BoardPageIT extends BrowserTest {
                 document.body.append(script, image);
                 """);
         assertThat(browser().run("return typeof window.struck")).isEqualTo("undefined");
-        List<String> complaints = new ArrayList<>();
-        awaitPage(() -> {
-            complaints.addAll(browser().complaints());
-            assertThat(complaints).hasSize(2).allMatch(text -> text.contains("Content Security Policy"));
-        });
+        assertThat(awaitComplaints(2)).hasSize(2).allMatch(text -> text.contains("Content Security Policy"));
         page.leave();
     }
 

@@ -124,7 +124,7 @@ class FromPageToPageIT extends BrowserTest {
         awaitPage(() -> assertThat(page.aboutReminder())
                 .isEqualTo("Not set: a reminder has 1 to 200 characters and is not blank."));
         assertThat(page.hasFocus("#about[aria-invalid=true]")).isTrue();
-        assertThat(browser().complaints()).singleElement().asString().contains("/api/reminders", "400");
+        awaitComplaint("/api/reminders", "400");
 
         browser().press(Keys.BACK_SPACE);
         browser().press(Keys.ENTER);
@@ -160,7 +160,7 @@ class FromPageToPageIT extends BrowserTest {
                 () -> assertThat(page.problem()).isEqualTo("Not posted: a picture is a PNG, JPEG, GIF or WebP file."));
         assertThat(browser().has(By.cssSelector("#picture[aria-invalid=true]"))).isTrue();
         assertThat(page.written()).isEqualTo("look");
-        assertThat(browser().complaints()).singleElement().asString().contains("/api/pictures", "400");
+        awaitComplaint("/api/pictures", "400");
     }
 
     private BoardPage open(NodeProcess node) {

@@ -148,11 +148,7 @@ class ConsoleAccessIT extends InBrowserTest {
         }
 
         assertThat(guarded().info().fingerprint()).isEqualTo(before);
-        assertThat(browser().complaints())
-                .filteredOn(text -> !text.contains("/favicon.ico"))
-                .singleElement()
-                .asString()
-                .contains("/p2p/rotate/identity", "403");
+        awaitComplaint("/p2p/rotate/identity", "403");
     }
 
     @Test
@@ -181,9 +177,7 @@ class ConsoleAccessIT extends InBrowserTest {
         browser().network(true);
 
         awaitPage(() -> assertThat(page().status()).isEqualTo("Live"));
-        assertThat(browser().complaints())
-                .isNotEmpty()
-                .allMatch(text -> text.contains("net::ERR_INTERNET_DISCONNECTED"));
+        assertThat(awaitComplaints(1)).allMatch(text -> text.contains("net::ERR_INTERNET_DISCONNECTED"));
     }
 
     private void rotateIdentity() {

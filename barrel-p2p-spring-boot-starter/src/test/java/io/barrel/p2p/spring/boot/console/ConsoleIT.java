@@ -398,10 +398,7 @@ class ConsoleIT extends InBrowserTest {
 
         awaitPage(() -> assertThat(page().panel("keys"))
                 .contains("Roll back certificate: not done. There is nothing to roll back to"));
-        assertThat(browser().complaints())
-                .singleElement()
-                .asString()
-                .contains("/p2p/rotate/rollback-certificate", "409");
+        awaitComplaint("/p2p/rotate/rollback-certificate", "409");
     }
 
     @Test
