@@ -23,9 +23,17 @@ public final class MixedLoad {
 
     private MixedLoad() {}
 
-    /** Runs for as many minutes as the system property {@code load.minutes} says. */
+    /** Runs for as many minutes as the system property {@code load.minutes} says, and fails if a column has an upward trend. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        System.out.println(run(Integer.getInteger("load.minutes", 30), Duration.ofMinutes(1)));
+        String table = run(Integer.getInteger("load.minutes", 30), Duration.ofMinutes(1));
+        System.out.println(table);
+        requireNoTrend(table);
+    }
+
+    static void requireNoTrend(String table) {
+        if (table.contains("| " + Trend.UPWARD.cell() + " |")) {
+            throw new IllegalStateException("A node holds more and more: see the row 'Upward trend'");
+        }
     }
 
     /** Runs all processes, and writes the table beside that of the load suite, each minute as far as it is known. */
