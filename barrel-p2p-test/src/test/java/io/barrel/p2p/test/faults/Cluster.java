@@ -66,6 +66,7 @@ final class Cluster implements AutoCloseable {
     Cluster(int nodes, Network network, Path data, Path logs, Pace pace, List<String> contacts) throws IOException {
         this.data = data;
         this.pace = pace;
+        NodeJvm.command(); // before any start is timed
         Files.createDirectories(logs);
         for (int number = 1; number <= nodes; number++) {
             Path file = logs.resolve("n" + number + ".log");

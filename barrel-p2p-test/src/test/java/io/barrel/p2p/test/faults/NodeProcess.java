@@ -29,9 +29,6 @@ final class NodeProcess implements AutoCloseable {
     /** A dozen JVMs that start at once share two cores, with those of another test. */
     private static final long START_SECONDS = 120;
 
-    private static final List<String> CHEAP =
-            List.of("-Xmx96m", "-Xss512k", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto");
-
     private final NodeId name;
     private final Process process;
     private final NodeLog log;
@@ -54,11 +51,7 @@ final class NodeProcess implements AutoCloseable {
     static NodeProcess start(
             NodeId name, Network.Host host, Path directory, NodeLog log, Pace pace, List<String> contacts) {
         List<String> command = new ArrayList<>(host.exec());
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(CHEAP);
-        command.add("--enable-native-access=ALL-UNNAMED");
-        command.add("-Dlogback.configurationFile=logback-node.xml");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), NodeMain.class.getName()));
+        command.addAll(NodeJvm.command());
         command.addAll(List.of(
                 name.value(),
                 host.address(),
