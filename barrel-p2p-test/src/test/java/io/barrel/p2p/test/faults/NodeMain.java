@@ -71,7 +71,7 @@ final class NodeMain {
                 .advertiseHost(arguments[1].equals(ADDRESS_OF_THE_HOST) ? null : arguments[1])
                 .listenPort(Integer.parseInt(arguments[2]))
                 .dataDir(Path.of(arguments[3]))
-                .contactNodes(arguments[5].isEmpty() ? List.of() : List.of(arguments[5].split(",", -1)))
+                .contactNodes(List.of(arguments[5].split(",", -1)))
                 .membership(pace.membership())
                 .link(pace.link())
                 .channelGc(pace.channelGc())
