@@ -7,6 +7,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
+import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** A page in a browser, with methods for tests to read and use it. */
@@ -86,6 +87,13 @@ public abstract class Page {
             assertThat(browser.accessibilityViolations()).as(scheme).isEmpty();
         }
         browser.look("light");
+    }
+
+    /** Asserts that the page names its icon. Otherwise the browser asks for {@code /favicon.ico}, which {@link Browser#complaints} leaves out. */
+    public final void assertNamesItsIcon() {
+        assertThat(browser.has(By.cssSelector("link[rel=icon][href]")))
+                .as("the page names its icon")
+                .isTrue();
     }
 
     /** Asserts that nothing is wider than the page or needs horizontal scrolling. */

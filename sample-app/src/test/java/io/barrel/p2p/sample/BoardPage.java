@@ -21,6 +21,7 @@ final class BoardPage extends Page {
     /** Opens that of a node and waits for what the node tells first. */
     void open(NodeProcess node) {
         browser.open(node.page());
+        assertNamesItsIcon();
         awaitPage(() -> {
             assertThat(status()).isEqualTo("Live");
             assertThat(browser.text("#name")).isEqualTo(node.node().id());

@@ -18,6 +18,7 @@ final class ConsolePage extends Page {
     /** Opens it and waits for the first answers of the node. */
     void open(URI address) {
         browser.open(address);
+        assertNamesItsIcon();
         awaitPage(() -> {
             assertThat(status()).isEqualTo("Live");
             assertThat(nodes()).isNotEmpty();
