@@ -1,13 +1,16 @@
 package io.barrel.p2p.replica;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A key of a replica with its value or a tombstone, and the version that decides which of two entries wins. Immutable;
- * several replicas in one process may hold the same entry. Not a record, because it keeps its hashes, which every
- * replica needs.
+ * several replicas in one process may hold the same entry. It is one array and its hashes, because a node holds
+ * millions.
  */
 public final class ReplicaEntry implements Comparable<ReplicaEntry> {
 
@@ -22,59 +25,103 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
 
     private static final Comparator<ByteString> BYTES = ByteString.unsignedLexicographicalComparator();
 
-    private final ByteString key;
-    private final ByteString version;
-    private final @Nullable ByteString value;
+    /** Bytes of {@link #encoded} that are not key, version or value. */
+    private static final int FRAMING = 2 * Integer.BYTES + 1;
+
+    /** {@code keyLength:4 ‖ key ‖ versionLength:4 ‖ version}, then 0 for a tombstone, or 1 and the value. */
+    private final byte[] encoded;
+
+    private final int keySize;
+    private final int versionSize;
+    private final boolean archived;
     private final long keyHash;
     private final long hash;
 
     /**
-     * An entry. Bounds are not checked here, but where entries arrive.
+     * An entry with a copy of these bytes. Bounds are not checked here, but where entries arrive.
      *
      * @param key 1 to {@link #MAX_KEY} bytes
      * @param version compared as unsigned bytes, the greater wins; 1 to {@link #MAX_VERSION} bytes
      * @param value the value, at most {@link #MAX_VALUE} bytes; null for a tombstone
      */
     public ReplicaEntry(ByteString key, ByteString version, @Nullable ByteString value) {
-        this.key = key;
-        this.version = version;
-        this.value = value;
-        this.keyHash = Hashes.ofKey(key);
-        this.hash = Hashes.ofEntry(key, version, value);
+        this.keySize = key.size();
+        this.versionSize = version.size();
+        this.encoded = new byte[FRAMING + keySize + versionSize + (value == null ? 0 : value.size())];
+        ByteBuffer to = ByteBuffer.wrap(encoded);
+        key.copyTo(to.putInt(keySize));
+        version.copyTo(to.putInt(versionSize));
+        if (value != null) {
+            value.copyTo(to.put((byte) 1));
+        }
+        this.archived = false;
+        this.keyHash = Hashes.of(encoded, Integer.BYTES, keySize);
+        this.hash = Hashes.of(encoded, 0, encoded.length);
     }
 
-    /** The key. */
+    private ReplicaEntry(ReplicaEntry active) {
+        this.encoded = active.encoded;
+        this.keySize = active.keySize;
+        this.versionSize = active.versionSize;
+        this.archived = true;
+        this.keyHash = active.keyHash;
+        this.hash = active.hash;
+    }
+
+    /** The key; shares the bytes of the entry. */
     public ByteString key() {
-        return key;
+        return UnsafeByteOperations.unsafeWrap(encoded, Integer.BYTES, keySize);
     }
 
-    /** The version. Compared as unsigned bytes, the greater wins. */
+    /** The version; shares the bytes of the entry. Compared as unsigned bytes, the greater wins. */
     public ByteString version() {
-        return version;
+        return UnsafeByteOperations.unsafeWrap(encoded, versionAt(), versionSize);
     }
 
-    /** The value; null for a tombstone. */
+    /** The value; null for a tombstone. Shares the bytes of the entry. */
     public @Nullable ByteString value() {
-        return value;
+        int at = flagAt() + 1;
+        return isTombstone() ? null : UnsafeByteOperations.unsafeWrap(encoded, at, encoded.length - at);
+    }
+
+    private int versionAt() {
+        return 2 * Integer.BYTES + keySize;
+    }
+
+    private int flagAt() {
+        return versionAt() + versionSize;
     }
 
     /** Whether the key was removed. */
     public boolean isTombstone() {
-        return value == null;
+        return encoded[flagAt()] == 0;
+    }
+
+    /**
+     * Whether it is a removal that every running node has had time to learn, and is kept only for nodes that were away.
+     * Not part of its identity: it equals the same entry without this mark.
+     */
+    public boolean isArchived() {
+        return archived;
+    }
+
+    /** The same entry, marked as {@linkplain #isArchived archived}. */
+    public ReplicaEntry archived() {
+        return archived ? this : new ReplicaEntry(this);
     }
 
     /** Bytes of key, version and value. */
     public int bytes() {
-        return key.size() + version.size() + (value == null ? 0 : value.size());
+        return encoded.length - FRAMING;
     }
 
     /** Whether key, version and value are within their bounds. */
     public boolean isWithinBounds() {
-        return !key.isEmpty()
-                && key.size() <= MAX_KEY
-                && !version.isEmpty()
-                && version.size() <= MAX_VERSION
-                && (value == null || value.size() <= MAX_VALUE);
+        return keySize > 0
+                && keySize <= MAX_KEY
+                && versionSize > 0
+                && versionSize <= MAX_VERSION
+                && bytes() - keySize - versionSize <= MAX_VALUE;
     }
 
     /** The hash of the key, which is its place in the digest tree. */
@@ -90,7 +137,7 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
     /** The order of entries in a replica: by the key's hash, unsigned, then by the key. */
     int comparePlace(long otherHash, ByteString otherKey) {
         int byHash = Long.compareUnsigned(keyHash, otherHash);
-        return byHash != 0 ? byHash : BYTES.compare(key, otherKey);
+        return byHash != 0 ? byHash : BYTES.compare(key(), otherKey);
     }
 
     /**
@@ -99,14 +146,12 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
      */
     @Override
     public int compareTo(ReplicaEntry other) {
-        int byVersion = BYTES.compare(version, other.version);
-        if (byVersion != 0) {
-            return byVersion;
-        }
-        if (value == null || other.value == null) {
-            return Boolean.compare(value != null, other.value != null);
-        }
-        return BYTES.compare(value, other.value);
+        int byVersion = Arrays.compareUnsigned(
+                encoded, versionAt(), flagAt(), other.encoded, other.versionAt(), other.flagAt());
+        return byVersion != 0
+                ? byVersion
+                : Arrays.compareUnsigned(
+                        encoded, flagAt(), encoded.length, other.encoded, other.flagAt(), other.encoded.length);
     }
 
     /** Whether key, version and value are the same. */
@@ -115,8 +160,7 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
         return this == object
                 || (object instanceof ReplicaEntry other
                         && hash == other.hash
-                        && key.equals(other.key)
-                        && compareTo(other) == 0);
+                        && Arrays.equals(encoded, other.encoded));
     }
 
     @Override
@@ -126,6 +170,6 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
 
     @Override
     public String toString() {
-        return "ReplicaEntry[key=" + key + ", version=" + version + ", value=" + value + "]";
+        return "ReplicaEntry[key=" + key() + ", version=" + version() + ", value=" + value() + "]";
     }
 }
