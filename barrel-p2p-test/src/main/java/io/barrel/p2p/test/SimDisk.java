@@ -8,6 +8,7 @@ import io.barrel.p2p.test.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * The disk of a simulated node. Changes are gathered and written together, a little later; when the process ends before, they are lost. By seed it is slow, or
@@ -25,6 +26,7 @@ final class SimDisk {
     private final SplittableRandom random;
     private List<NodeOutput.Keep> waiting = new ArrayList<>();
     private List<Runnable> callers = new ArrayList<>();
+    private Consumer<NodeOutput.Keep> observer = change -> {};
     private double failures;
 
     SimDisk(SimNetwork network, SimNode node) {
@@ -36,6 +38,16 @@ final class SimDisk {
     /** Each attempt to write fails with this probability from now on. */
     void failures(double probability) {
         failures = probability;
+    }
+
+    /** Tells this observer, in place of any other, each change when it has been written. */
+    void observe(Consumer<NodeOutput.Keep> newObserver) {
+        observer = newObserver;
+    }
+
+    /** Replaces the disk with an empty one. The node must be down. */
+    void wipe() {
+        store.lose();
     }
 
     /** Gives a new process what was written. The rest went with the former one. */
@@ -81,6 +93,7 @@ final class SimDisk {
         store.fail(random.nextDouble() < failures ? Reason.DISK_FULL : null);
         try {
             store.write(waiting);
+            waiting.forEach(observer);
             waiting = new ArrayList<>();
             List<Runnable> told = callers;
             callers = new ArrayList<>();

@@ -51,6 +51,7 @@ final class SimNetwork {
     private final SimOutputs outputs;
     private final SimMachines machines;
     private long now;
+    private long skipped;
     private long handled;
     private int round;
 
@@ -75,7 +76,7 @@ final class SimNetwork {
     }
 
     List<SimNode> contactsOf(SimNode node) {
-        List<SimNode> others = new ArrayList<>(contacts);
+        List<SimNode> others = new ArrayList<>(node.contactsOr(contacts));
         others.remove(node);
         Collections.shuffle(others, new Random(random.nextLong()));
         return others;
@@ -189,7 +190,12 @@ final class SimNetwork {
 
     /** The time of day, in milliseconds since 1970. */
     long wall() {
-        return EPOCH + now;
+        return EPOCH + skipped + now;
+    }
+
+    /** Sets all wall clocks forward. Timers and the monotonic clock are not affected. */
+    void skip(long millis) {
+        skipped += millis;
     }
 
     /** The time of a node's clock. */

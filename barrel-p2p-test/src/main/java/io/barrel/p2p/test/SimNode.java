@@ -35,6 +35,7 @@ final class SimNode {
     private final Set<NodeId> contactsMet = new HashSet<>();
     private @Nullable HyParView machine;
     private @Nullable NodeMachine whole;
+    private @Nullable List<SimNode> contacts;
     private RevocationBook book;
     private boolean stopping;
     private int incarnation;
@@ -187,6 +188,15 @@ final class SimNode {
     /** Removes a link; false if it was no longer the current link to its other end. */
     boolean detach(SimLink link) {
         return links.remove(link.other(this).id(), link);
+    }
+
+    void contacts(List<SimNode> own) {
+        contacts = own;
+    }
+
+    /** Its own contacts if it has been given any, otherwise those of the cluster. */
+    List<SimNode> contactsOr(List<SimNode> common) {
+        return contacts == null ? common : contacts;
     }
 
     void met(NodeId contact) {

@@ -139,6 +139,16 @@ public final class SimProtocols {
         network.node(node).setClock(ahead.toMillis());
     }
 
+    /** Sets the wall clocks of all nodes forward, without simulating the time in between. */
+    void skip(Duration time) {
+        network.skip(time.toMillis());
+    }
+
+    /** Gives a node contacts of its own, in place of those of the cluster. */
+    void contacts(int node, List<Integer> contacts) {
+        network.node(node).contacts(contacts.stream().map(network::node).toList());
+    }
+
     /** Gives a node an input that no other node has caused, such as a message of a hostile node. */
     public void inject(int node, NodeInput input) {
         SimNode target = network.node(node);
