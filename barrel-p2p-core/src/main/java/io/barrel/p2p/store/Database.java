@@ -13,7 +13,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +33,13 @@ final class Database implements AutoCloseable {
     private static final List<String> SETTINGS = List.of(
             "PRAGMA busy_timeout=5000", "PRAGMA journal_mode=WAL", "PRAGMA synchronous=FULL", "PRAGMA fullfsync=1");
 
+    /** Holds archived entries. A file may lack it, and earlier versions do not read it. */
+    private static final String ARCHIVE = "archive";
+
+    private static final String CREATE_ARCHIVE = "CREATE TABLE IF NOT EXISTS archive (part TEXT NOT NULL,"
+            + " key BLOB NOT NULL, version BLOB NOT NULL, value BLOB, hash INTEGER NOT NULL, PRIMARY KEY (part, key))"
+            + " WITHOUT ROWID";
+
     /** The tables of format 1, and which format was written by which version of this software. */
     private static final List<String> TABLES = List.of(
             "CREATE TABLE entries (part TEXT NOT NULL, key BLOB NOT NULL, version BLOB NOT NULL, value BLOB,"
@@ -47,14 +54,26 @@ final class Database implements AutoCloseable {
 
     /** Opens a file, which may be empty. */
     static Database open(Path file) throws SQLException {
+        return open(file, SETTINGS);
+    }
+
+    /** Opens an empty file that is deleted if it cannot be completed, so it needs no log. */
+    static Database openStaged(Path file) throws SQLException {
+        return open(file, List.of("PRAGMA journal_mode=OFF", "PRAGMA synchronous=FULL", "PRAGMA fullfsync=1"));
+    }
+
+    private static Database open(Path file, List<String> settings) throws SQLException {
+        Properties properties = new Properties();
+        // Otherwise the driver runs a query after each INSERT.
+        properties.setProperty("jdbc.get_generated_keys", "false");
         // As a URI, because SQLite takes parameters after a question mark.
-        Connection connection = driver().connect("jdbc:sqlite:" + file.toUri(), new Properties());
+        Connection connection = driver().connect("jdbc:sqlite:" + file.toUri(), properties);
         if (connection == null) {
             throw new SQLException(DRIVER + " does not open " + file);
         }
         Database database = new Database(connection);
         try {
-            for (String setting : SETTINGS) {
+            for (String setting : settings) {
                 database.run(setting);
             }
             return database;
@@ -126,25 +145,22 @@ final class Database implements AutoCloseable {
     }
 
     /** Writes changes, all or none. Returns how many entries with a key there are more than before. */
-    int write(Collection<NodeOutput.Keep> changes) throws SQLException {
+    int write(Iterator<NodeOutput.Keep> changes) throws SQLException {
         connection.setAutoCommit(false);
+        run(CREATE_ARCHIVE);
         int added = 0;
-        try (PreparedStatement insert = connection.prepareStatement(
-                        "INSERT INTO entries (version, value, hash, part, key) VALUES (?, ?, ?, ?, ?)");
-                PreparedStatement update = connection.prepareStatement(
-                        "UPDATE entries SET version=?, value=?, hash=? WHERE part=? AND key=?");
-                PreparedStatement delete = connection.prepareStatement("DELETE FROM entries WHERE part=? AND key=?")) {
-            for (NodeOutput.Keep change : changes) {
+        try (Table active = new Table("entries");
+                Table archive = new Table(ARCHIVE)) {
+            while (changes.hasNext()) {
+                NodeOutput.Keep change = changes.next();
                 ReplicaEntry entry = change.entry();
-                int more = 0;
-                if (entry == null) {
-                    delete.setString(1, change.part());
-                    delete.setBytes(2, change.key().toByteArray());
-                    more = -delete.executeUpdate();
-                } else if (put(update, change.part(), entry) == 0) {
-                    more = put(insert, change.part(), entry);
+                boolean archived = entry != null && entry.isArchived();
+                boolean wasInOther = (archived ? active : archive).delete(change);
+                boolean wasHere =
+                        entry == null ? active.delete(change) : (archived ? archive : active).put(change.part(), entry);
+                if (!change.key().isEmpty()) {
+                    added += (entry == null ? 0 : 1) - (wasHere || wasInOther ? 1 : 0);
                 }
-                added += change.key().isEmpty() ? 0 : more;
             }
         }
         // This commits.
@@ -152,7 +168,46 @@ final class Database implements AutoCloseable {
         return added;
     }
 
-    private static int put(PreparedStatement statement, String part, ReplicaEntry entry) throws SQLException {
+    /** The statements that change one table. If one cannot be prepared, closing the database releases the others. */
+    private final class Table implements AutoCloseable {
+
+        private final PreparedStatement insert;
+        private final PreparedStatement update;
+        private final PreparedStatement delete;
+
+        Table(String name) throws SQLException {
+            insert = connection.prepareStatement(
+                    "INSERT INTO " + name + " (version, value, hash, part, key) VALUES (?, ?, ?, ?, ?)");
+            update = connection.prepareStatement(
+                    "UPDATE " + name + " SET version=?, value=?, hash=? WHERE part=? AND key=?");
+            delete = connection.prepareStatement("DELETE FROM " + name + " WHERE part=? AND key=?");
+        }
+
+        /** Returns whether the key had a row. */
+        boolean put(String part, ReplicaEntry entry) throws SQLException {
+            if (execute(update, part, entry) > 0) {
+                return true;
+            }
+            execute(insert, part, entry);
+            return false;
+        }
+
+        /** Returns whether the key had a row. */
+        boolean delete(NodeOutput.Keep change) throws SQLException {
+            delete.setString(1, change.part());
+            delete.setBytes(2, change.key().toByteArray());
+            return delete.executeUpdate() > 0;
+        }
+
+        @Override
+        public void close() throws SQLException {
+            insert.close();
+            update.close();
+            delete.close();
+        }
+    }
+
+    private static int execute(PreparedStatement statement, String part, ReplicaEntry entry) throws SQLException {
         ByteString value = entry.value();
         statement.setBytes(1, entry.version().toByteArray());
         statement.setBytes(2, value == null ? null : value.toByteArray());
@@ -174,17 +229,29 @@ final class Database implements AutoCloseable {
         } catch (SQLException e) {
             rows.expectDamage(e);
         }
-        read("ASC", rows);
-        if (rows.isDamaged()) {
-            // Finds the entries behind the damage.
-            read("DESC", rows);
+        read("entries", rows);
+        try {
+            if (ask("SELECT name FROM sqlite_schema WHERE name='archive'") != null) {
+                read(ARCHIVE, rows);
+            }
+        } catch (SQLException e) {
+            rows.expectDamage(e);
         }
     }
 
-    private void read(String order, Rows rows) throws SQLException {
+    private void read(String table, Rows rows) throws SQLException {
+        read(table, "part ASC, key ASC", rows);
+        if (rows.isDamaged()) {
+            // Finds the entries behind the damage.
+            rows.sort();
+            read(table, "part DESC, key DESC", rows);
+        }
+    }
+
+    private void read(String table, String order, Rows rows) throws SQLException {
         try (Statement once = connection.createStatement();
-                ResultSet row = once.executeQuery(String.format(
-                        "SELECT part, key, version, value, hash FROM entries ORDER BY part %1$s, key %1$s", order))) {
+                ResultSet row = once.executeQuery(
+                        "SELECT part, key, version, value, hash FROM " + table + " ORDER BY " + order)) {
             while (row.next()) {
                 String part = row.getString(1);
                 byte[] key = row.getBytes(2);
@@ -199,7 +266,7 @@ final class Database implements AutoCloseable {
                         ByteString.copyFrom(version),
                         value == null ? null : ByteString.copyFrom(value));
                 if (row.getLong(5) == hash(part, entry)) {
-                    rows.add(part, entry);
+                    rows.add(part, table.equals(ARCHIVE) ? entry.archived() : entry);
                 } else {
                     rows.expect(false);
                 }

@@ -1,13 +1,17 @@
 package io.barrel.p2p.store;
 
 import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.ReplicaEntry;
+import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 
 /** Keeps entries of replicated parts on disk. Methods may block. Used by one thread at a time. */
 public interface EntryStore {
 
     /**
-     * Reads all entries. Called once, before any other method.
+     * Reads all entries, {@linkplain ReplicaEntry#isArchived archived} ones with that mark. Called once,
+     * before any other method.
      *
      * @throws io.barrel.p2p.error.NodeStartException if it cannot be read, or was written by a later version
      */
@@ -22,6 +26,15 @@ public interface EntryStore {
      * @throws StoreException if they cannot be written now
      */
     boolean write(Collection<NodeOutput.Keep> changes);
+
+    /**
+     * Writes entries to a new file beside the store, which survives a power failure on return. The node never deletes
+     * that file. The store itself does not change.
+     *
+     * @return the file
+     * @throws StoreException if it cannot be written now; then no file is left
+     */
+    Path setAside(String part, List<ReplicaEntry> entries);
 
     /** How many entries it holds. The notes of a part about itself, which have no key, do not count. */
     long entries();

@@ -4,12 +4,17 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The entries of a database that could be read, and whether others could not. */
+/**
+ * The entries of a database that could be read, and whether others could not. Costs one reference for each entry. Of
+ * two rows with the same key, the greater entry counts.
+ */
 final class Rows {
 
     /** SQLite's code for a file that it may not write. */
@@ -23,7 +28,18 @@ final class Rows {
     /** SQLite's codes for a damaged file: it lacks tables, is corrupt, has another format, or is no database. */
     private static final Set<Integer> DAMAGE = Set.of(1, CORRUPT, 24, 26);
 
-    private final Map<String, Map<ByteString, ReplicaEntry>> entries = new LinkedHashMap<>();
+    private static final Comparator<ReplicaEntry> BY_KEY =
+            Comparator.comparing(ReplicaEntry::key, ByteString.unsignedLexicographicalComparator());
+
+    /** Of the entries of one key, the one that counts comes first. */
+    private static final Comparator<ReplicaEntry> ORDER =
+            BY_KEY.thenComparing(Comparator.reverseOrder()).thenComparing(entry -> !entry.isArchived());
+
+    private final Map<String, List<ReplicaEntry>> entries = new LinkedHashMap<>();
+
+    /** How many entries at the beginning of each list are sorted by key, without duplicates. */
+    private final Map<String, Integer> sorted = new LinkedHashMap<>();
+
     private boolean damaged;
 
     /** Whether a failure means that the file is damaged, and not that it cannot be used now. */
@@ -37,7 +53,30 @@ final class Rows {
     }
 
     void add(String part, ReplicaEntry entry) {
-        entries.computeIfAbsent(part, key -> new LinkedHashMap<>()).put(entry.key(), entry);
+        List<ReplicaEntry> of = entries.computeIfAbsent(part, key -> new ArrayList<>());
+        // A damaged file is read several times, and must not need several times the heap.
+        int at = damaged ? Collections.binarySearch(of.subList(0, sorted.getOrDefault(part, 0)), entry, BY_KEY) : -1;
+        if (at < 0 || ORDER.compare(entry, of.get(at)) < 0) {
+            of.add(entry);
+        }
+    }
+
+    /** Sorts the entries and removes duplicates. */
+    void sort() {
+        entries.forEach((part, of) -> {
+            if (sorted.getOrDefault(part, 0) == of.size()) {
+                return;
+            }
+            of.sort(ORDER);
+            int kept = 1;
+            for (int i = 1; i < of.size(); i++) {
+                if (!of.get(i).key().equals(of.get(kept - 1).key())) {
+                    of.set(kept++, of.get(i));
+                }
+            }
+            of.subList(kept, of.size()).clear();
+            sorted.put(part, kept);
+        });
     }
 
     /** Records damage if a condition does not hold. */
@@ -59,16 +98,14 @@ final class Rows {
 
     /** How many entries there are that have a key. */
     int size() {
-        return (int) entries.values().stream()
-                .flatMap(of -> of.keySet().stream())
-                .filter(key -> !key.isEmpty())
-                .count();
+        return entries().values().stream()
+                .mapToInt(of -> of.size() - (of.get(0).key().isEmpty() ? 1 : 0))
+                .sum();
     }
 
-    /** The entries of each part. */
+    /** The entries of each part, sorted by key. */
     Map<String, List<ReplicaEntry>> entries() {
-        Map<String, List<ReplicaEntry>> byPart = new LinkedHashMap<>();
-        entries.forEach((part, of) -> byPart.put(part, new ArrayList<>(of.values())));
-        return byPart;
+        sort();
+        return entries;
     }
 }

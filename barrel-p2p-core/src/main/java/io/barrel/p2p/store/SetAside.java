@@ -1,10 +1,12 @@
 package io.barrel.p2p.store;
 
 import io.barrel.p2p.disk.SecureFiles;
+import io.barrel.p2p.node.NodeOutput;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -12,16 +14,17 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Keeps copies of files that were damaged or had another format, beside the present one, so that people can look at
- * them.
+ * Keeps files beside the store: those that were damaged or had another format, and entries that the node has set
+ * aside.
  */
 final class SetAside {
 
-    /** How many files of each kind are kept. */
+    /** How many damaged files are kept, and how many of each former format. */
     private static final int MOST = 3;
 
     private static final DateTimeFormatter TIME =
@@ -59,6 +62,28 @@ final class SetAside {
             }
         }
         files.forceDirectory(file);
+        return to;
+    }
+
+    /** Writes entries to a new file, which is never deleted; returns its name. */
+    Path entries(String software, Iterator<NodeOutput.Keep> entries) throws IOException, SQLException {
+        Path to = unused("set-aside-");
+        StagedFile.write(files, to, staged -> {
+            try (Database database = Database.openStaged(staged)) {
+                database.create(software);
+                database.write(entries);
+            }
+        });
+        return to;
+    }
+
+    /** Returns a name with that beginning and the present time, and a number if that is taken. */
+    private Path unused(String beginning) {
+        String name = beginning + TIME.format(clock.instant());
+        Path to = file.resolveSibling(name + ".db");
+        for (int number = 2; Files.exists(to, LinkOption.NOFOLLOW_LINKS); number++) {
+            to = file.resolveSibling(name + "_" + number + ".db");
+        }
         return to;
     }
 
@@ -101,6 +126,6 @@ final class SetAside {
                 files.delete(SecureFiles.sibling(old, ending));
             }
         }
-        return file.resolveSibling(beginning + TIME.format(clock.instant()) + ".db");
+        return unused(beginning);
     }
 }

@@ -6,6 +6,7 @@ import io.barrel.p2p.error.FileProblem;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
 import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,9 +14,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,24 +148,33 @@ public final class SqliteStore implements EntryStore {
      * that file the next time. Entries without a key are left out: parts note there what holds for all of their entries.
      */
     private void writeAgain(Rows rows) {
-        List<NodeOutput.Keep> rest = new ArrayList<>();
-        rows.entries()
-                .forEach((part, of) -> of.stream()
-                        .filter(entry -> !entry.key().isEmpty())
-                        .forEach(entry -> rest.add(new NodeOutput.Keep(part, entry.key(), entry))));
-        if (rest.isEmpty()) {
+        if (rows.size() == 0) {
             return;
         }
         try {
-            add(rest);
+            add(changes(rows.entries(), false));
         } catch (SQLException | IOException e) {
             close();
             log.atDebug().setCause(e).log("{} cannot be written yet", file);
         }
     }
 
+    /** The entries as changes, which are made one at a time. */
+    private static Iterator<NodeOutput.Keep> changes(Map<String, List<ReplicaEntry>> byPart, boolean withNotes) {
+        Stream<NodeOutput.Keep> all = Stream.empty();
+        // Not flatMap: its iterator buffers each inner stream.
+        for (Map.Entry<String, List<ReplicaEntry>> part : byPart.entrySet()) {
+            all = Stream.concat(
+                    all,
+                    part.getValue().stream()
+                            .filter(entry -> withNotes || !entry.key().isEmpty())
+                            .map(entry -> new NodeOutput.Keep(part.getKey(), entry.key(), entry)));
+        }
+        return all.iterator();
+    }
+
     /** Opens the file before it counts, because the count begins at zero with a new file. */
-    private void add(Collection<NodeOutput.Keep> changes) throws SQLException, IOException {
+    private void add(Iterator<NodeOutput.Keep> changes) throws SQLException, IOException {
         int more = open().write(changes);
         entries += more;
     }
@@ -241,7 +253,7 @@ public final class SqliteStore implements EntryStore {
                         .log("{} was deleted or replaced while the node runs. All entries are written again", file);
                 return false;
             }
-            add(changes);
+            add(changes.iterator());
             return true;
         } catch (SQLException e) {
             close();
@@ -257,6 +269,20 @@ public final class SqliteStore implements EntryStore {
             // A part of the changes must not become part of the next transaction.
             close();
             throw e;
+        }
+    }
+
+    @Override
+    public synchronized Path setAside(String part, List<ReplicaEntry> aside) {
+        try {
+            files.openDirectory(directory);
+            return setAside.entries(software, changes(Map.of(part, aside), true));
+        } catch (SQLException e) {
+            throw failure(e.getMessage(), e);
+        } catch (IOException e) {
+            throw failure(FileProblem.of(e), e);
+        } catch (NodeStartException e) {
+            throw failure(e.getMessage() + " " + e.remedy(), e);
         }
     }
 

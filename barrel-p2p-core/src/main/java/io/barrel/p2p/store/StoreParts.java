@@ -1,18 +1,49 @@
 package io.barrel.p2p.store;
 
-/**
- * The store of a node, and what it had at the start.
- *
- * @param store where entries are written
- * @param content the entries that were there at the start
- * @param status shows operators the state of the store
- */
-public record StoreParts(EntryStore store, StoreContent content, StoreStatus status) {
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** The store of a node, and what it had at the start. */
+public final class StoreParts {
+
+    private final EntryStore store;
+    private final StoreStatus status;
+    private final AtomicReference<@Nullable StoreContent> content;
+
+    private StoreParts(EntryStore store, StoreContent content, StoreStatus status) {
+        this.store = store;
+        this.status = status;
+        this.content = new AtomicReference<>(content);
+    }
 
     /** Reads all entries of a store. */
     public static StoreParts open(EntryStore store, StoreStatus status) {
         StoreContent content = store.load();
         status.opened(content, store.entries(), store.bytes());
         return new StoreParts(store, content, status);
+    }
+
+    /** Where entries are written. */
+    public EntryStore store() {
+        return store;
+    }
+
+    /** Shows operators the state of the store. */
+    public StoreStatus status() {
+        return status;
+    }
+
+    /**
+     * Hands out the entries that were there at the start, and releases them, so that they do not stay in the heap once
+     * they are overwritten.
+     *
+     * @throws IllegalStateException at the second call
+     */
+    public StoreContent content() {
+        StoreContent once = content.getAndSet(null);
+        if (once == null) {
+            throw new IllegalStateException("the entries of the start have been handed out already");
+        }
+        return once;
     }
 }

@@ -18,6 +18,11 @@ final class Entries {
                 ByteString.copyFromUtf8(value));
     }
 
+    static ReplicaEntry tombstone(String key, long version) {
+        ReplicaEntry former = entry(key, version, "");
+        return new ReplicaEntry(former.key(), former.version(), null);
+    }
+
     static NodeOutput.Keep keep(String key, long version, String value) {
         return keep(PART, entry(key, version, value));
     }

@@ -15,6 +15,7 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.transport.ManualLoop;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +72,11 @@ class StoreWriterTests {
                 written.add(List.copyOf(changes));
             }
             return !lost;
+        }
+
+        @Override
+        public Path setAside(String part, List<ReplicaEntry> entries) {
+            return Path.of("set-aside.db");
         }
 
         @Override

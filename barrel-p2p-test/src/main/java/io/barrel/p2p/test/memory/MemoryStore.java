@@ -7,6 +7,7 @@ import io.barrel.p2p.store.EntryStore;
 import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -18,8 +19,18 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryStore implements EntryStore {
 
     private final Map<String, Map<ByteString, ReplicaEntry>> parts = new LinkedHashMap<>();
+    private final List<SetAside> setAside = new ArrayList<>();
     private @Nullable Reason fault;
     private boolean lost;
+
+    /**
+     * Entries that the node has set aside at one time.
+     *
+     * @param file the name that the node was given for them; no such file exists
+     * @param part the part that they belonged to
+     * @param entries the entries
+     */
+    public record SetAside(Path file, String part, List<ReplicaEntry> entries) {}
 
     /** Makes each attempt to write fail for that reason from now on; null to let them succeed again. */
     public synchronized void fail(@Nullable Reason reason) {
@@ -43,9 +54,7 @@ public final class MemoryStore implements EntryStore {
 
     @Override
     public synchronized boolean write(Collection<NodeOutput.Keep> changes) {
-        if (fault != null) {
-            throw new StoreException(fault, "The disk in memory was told to fail.", null);
-        }
+        failIfTold();
         if (lost) {
             lost = false;
             return false;
@@ -60,6 +69,25 @@ public final class MemoryStore implements EntryStore {
             }
         }
         return true;
+    }
+
+    private void failIfTold() {
+        if (fault != null) {
+            throw new StoreException(fault, "The disk in memory was told to fail.", null);
+        }
+    }
+
+    @Override
+    public synchronized Path setAside(String part, List<ReplicaEntry> entries) {
+        failIfTold();
+        Path file = Path.of("set-aside-" + (setAside.size() + 1) + ".db");
+        setAside.add(new SetAside(file, part, List.copyOf(entries)));
+        return file;
+    }
+
+    /** What has been set aside, the oldest first. */
+    public synchronized List<SetAside> setAside() {
+        return List.copyOf(setAside);
     }
 
     @Override
