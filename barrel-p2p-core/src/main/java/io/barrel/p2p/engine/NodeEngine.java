@@ -215,7 +215,8 @@ public final class NodeEngine
                 life.startedAt(),
                 parts.data().path(),
                 overlay.display().attempts(),
-                overlay.display().isCatchingUp());
+                overlay.display().isCatchingUp(),
+                state.departed());
     }
 
     /** The current links, newest first. */

@@ -18,6 +18,8 @@ import java.time.Instant;
  * @param attempts the results of the contacts it tried last, while it has no neighbours
  * @param catchingUp whether it has just started and is still learning which members there are and what services they offer:
  *     at most 3 s if no contact answers, otherwise 10 s, and another 10 s after a contact has accepted it
+ * @param departedPeers how many of its active peers have left the cluster in order and were not replaced, counted since it last
+ *     lost one in another way
  */
 public record NodeInfo(
         Peer self,
@@ -29,7 +31,23 @@ public record NodeInfo(
         Instant startedAt,
         Path dataDir,
         JoinAttempts attempts,
-        boolean catchingUp) {
+        boolean catchingUp,
+        int departedPeers) {
+
+    /** Information about a node none of whose peers has left. */
+    public NodeInfo(
+            Peer self,
+            NodeState state,
+            Instant stateSince,
+            long incarnation,
+            String fingerprint,
+            String version,
+            Instant startedAt,
+            Path dataDir,
+            JoinAttempts attempts,
+            boolean catchingUp) {
+        this(self, state, stateSince, incarnation, fingerprint, version, startedAt, dataDir, attempts, catchingUp, 0);
+    }
 
     /** Information about a node that tried no contacts. */
     public NodeInfo(

@@ -12,7 +12,10 @@ public enum NodeState {
     ALONE,
     /** It has at least one active peer. */
     JOINED,
-    /** It lost its last active peer, which did not leave normally. Contacts are tried without end. */
+    /**
+     * It lost its last active peer, which did not leave normally. Contacts are tried without end. The state also ends if the
+     * roster learns later that the peer has left.
+     */
     ISOLATED,
     /** It left the overlay on request, and still runs. */
     LEFT;

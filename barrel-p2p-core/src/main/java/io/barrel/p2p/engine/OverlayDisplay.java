@@ -2,14 +2,15 @@ package io.barrel.p2p.engine;
 
 import io.barrel.p2p.contacts.OverlayContacts;
 import io.barrel.p2p.contacts.TriedContacts;
-import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.PeerDown;
+import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.transport.LinkTable;
+import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,10 @@ final class OverlayDisplay {
     private final EventLog log;
     private final List<NodeEvent> emitted = new ArrayList<>();
     private final FirstComparison comparison = new FirstComparison();
-    private boolean orderly;
+    private final PeerLosses losses = new PeerLosses();
+    /** How many members had left when the state was last computed. */
+    private int left;
+
     private volatile OverlayState state;
     private volatile GossipStatus gossip = GossipStatus.NONE;
 
@@ -88,24 +92,41 @@ final class OverlayDisplay {
     /** Adds an event that is published after the next state. */
     void add(NodeEvent event) {
         emitted.add(event);
+        if (event instanceof PeerDown down) {
+            losses.down(down);
+        } else if (event instanceof PeerUp up) {
+            losses.up(up.node());
+        }
     }
 
     /** Publishes the new state, and then the events. */
     void show() {
-        emitted.forEach(this::noteLoss);
-        state = state.next(
-                machine.membership().views(),
-                links.links(),
-                machine.membership().left(),
-                orderly,
-                contacts.known(),
-                parts.transport().loop().now());
+        advance();
         contacts.follow(state.isApart(), state::isActive, this::views);
-        tell();
+        publish();
     }
 
     /** As {@link #show}, if neither views nor links have changed. */
     void tell() {
+        if (machine.roster().view().count(MemberStatus.LEFT) != left) {
+            // One of them may be a peer whose link ended before it could say that it leaves.
+            advance();
+        }
+        publish();
+    }
+
+    private void advance() {
+        left = machine.roster().view().count(MemberStatus.LEFT);
+        state = state.next(
+                machine.membership().views(),
+                links.links(),
+                machine.membership().left(),
+                losses.departed(this::hasLeft),
+                contacts.known(),
+                parts.transport().loop().now());
+    }
+
+    private void publish() {
         gossip = machine.gossip().status();
         if (!comparison.isOver()) {
             comparison.follow(
@@ -125,9 +146,11 @@ final class OverlayDisplay {
         }
     }
 
-    private void noteLoss(NodeEvent event) {
-        if (event instanceof PeerDown down) {
-            orderly = down.reason() == DownReason.GRACEFUL;
-        }
+    private boolean hasLeft(NodeId node) {
+        return machine.roster()
+                .view()
+                .member(node)
+                .filter(member -> member.status() == MemberStatus.LEFT)
+                .isPresent();
     }
 }

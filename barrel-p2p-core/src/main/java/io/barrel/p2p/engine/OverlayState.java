@@ -21,23 +21,24 @@ import org.jspecify.annotations.Nullable;
  * @param links the links that carry frames
  * @param node the state of the node
  * @param since when that state began, on the loop's clock
+ * @param departed see {@link NodeInfo#departedPeers}
  */
-record OverlayState(ViewState views, List<Link> links, NodeState node, long since) {
+record OverlayState(ViewState views, List<Link> links, NodeState node, long since, int departed) {
 
     static OverlayState initial(long now) {
-        return new OverlayState(new ViewState(List.of(), List.of()), List.of(), NodeState.JOINING, now);
+        return new OverlayState(new ViewState(List.of(), List.of()), List.of(), NodeState.JOINING, now, 0);
     }
 
     /**
      * The state that follows this one.
      *
      * @param left whether the node left on request
-     * @param orderly whether the last peer that left the active view did so normally
+     * @param departed how many active peers have left in order since the last one was lost in another way
      * @param contacts how many contacts there were to try the last time; negative before that
      */
-    OverlayState next(ViewState views, Collection<Link> links, boolean left, boolean orderly, int contacts, long now) {
-        NodeState next = nodeState(views, left, orderly, contacts);
-        return new OverlayState(views, List.copyOf(links), next, next == node ? since : now);
+    OverlayState next(ViewState views, Collection<Link> links, boolean left, int departed, int contacts, long now) {
+        NodeState next = nodeState(views, left, departed > 0, contacts);
+        return new OverlayState(views, List.copyOf(links), next, next == node ? since : now, departed);
     }
 
     private NodeState nodeState(ViewState views, boolean left, boolean orderly, int contacts) {
@@ -47,7 +48,7 @@ record OverlayState(ViewState views, List<Link> links, NodeState node, long sinc
         if (!views.active().isEmpty()) {
             return NodeState.JOINED;
         }
-        if (node == NodeState.ISOLATED || (node == NodeState.JOINED && !orderly)) {
+        if (!orderly && (node == NodeState.ISOLATED || node == NodeState.JOINED)) {
             return NodeState.ISOLATED;
         }
         return contacts == 0 ? NodeState.ALONE : NodeState.JOINING;

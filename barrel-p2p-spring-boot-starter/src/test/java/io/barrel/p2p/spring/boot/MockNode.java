@@ -114,6 +114,9 @@ public final class MockNode {
     /** Whether it is still learning what the cluster offers. */
     public boolean catchingUp;
 
+    /** How many of its peers have left in order. */
+    public int departedPeers;
+
     public MockNode() {
         stub();
     }
@@ -307,6 +310,11 @@ public final class MockNode {
         return mock;
     }
 
+    /** It goes on running in another state. */
+    public void become(NodeState next) {
+        state = next;
+    }
+
     /** Its host has another address. */
     public void moveTo(PeerAddress to) {
         address = to;
@@ -329,7 +337,8 @@ public final class MockNode {
                         START,
                         Path.of("/data"),
                         attempts,
-                        catchingUp))
+                        catchingUp,
+                        departedPeers))
                 : Optional.empty();
     }
 

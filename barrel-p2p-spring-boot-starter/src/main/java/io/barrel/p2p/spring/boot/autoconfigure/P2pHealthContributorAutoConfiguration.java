@@ -32,7 +32,7 @@ public final class P2pHealthContributorAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = {"p2pHealthIndicator", "p2pHealthContributor"})
         P2pHealthIndicator p2pHealthContributor(BarrelP2p node, HealthProperties properties) {
-            return new P2pHealthIndicator(node, properties.minimumPeers());
+            return new P2pHealthIndicator(node, properties);
         }
     }
 

@@ -7,9 +7,11 @@ import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.store.StoreStatus;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
@@ -18,13 +20,14 @@ import org.springframework.boot.health.contributor.Status;
  * The health of a node.
  *
  * <ul>
- *   <li>{@code UP}: joined with at least the minimum of active peers, or alone if the minimum is 0.
+ *   <li>{@code UP}: it has at least the minimum of active peers, counting those that have left in order.
  *   <li>{@code UNKNOWN}: joining, if the minimum is 0. This answers HTTP 200: nodes may find each other through a
  *       service that lists only ready ones.
  *   <li>{@code OUT_OF_SERVICE}: fewer active peers than the minimum, left, or stopped; joining while all contacts that
  *       answer refuse this node, so that a rollout stops; or just started and still fetching the members and services
  *       of the cluster.
- *   <li>{@code DOWN}: isolated: it had peers and lost all of them; or jobs, reminders and maps cannot be written to
+ *   <li>{@code DOWN}: isolated: it had peers and lost all of them, unless {@link HealthProperties#isolated} says otherwise;
+ *       or jobs, reminders and maps cannot be written to
  *       disk, or were damaged there and not compared with another node since.
  * </ul>
  */
@@ -32,20 +35,23 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
 
     private final BarrelP2p node;
     private final int minimumPeers;
+    private final Status isolated;
+    /** When the node started that was last reported as up. */
+    private volatile @Nullable Instant servingStart;
 
     /**
      * Creates an indicator for the given node.
      *
-     * @param minimumPeers active peers below which it is out of service
-     * @throws InvalidConfigurationException if {@code minimumPeers} is negative
+     * @throws InvalidConfigurationException if the minimum of peers is negative
      */
-    public P2pHealthIndicator(BarrelP2p node, int minimumPeers) {
+    public P2pHealthIndicator(BarrelP2p node, HealthProperties properties) {
         super("P2P health check failed");
+        this.minimumPeers = properties.minimumPeers();
         if (minimumPeers < 0) {
             throw new InvalidConfigurationException("health.minimum-peers", minimumPeers, "must not be negative");
         }
         this.node = node;
-        this.minimumPeers = minimumPeers;
+        this.isolated = properties.isolated() == HealthProperties.Isolated.UP ? Status.UP : Status.DOWN;
     }
 
     @Override
@@ -57,12 +63,19 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         }
         NodeInfo info = running.get();
         Views views = node.membership().views();
-        builder.status(status(info, views.active().size()))
+        Status status = status(info, views.active().size());
+        if (status.equals(Status.UP)) {
+            servingStart = info.startedAt();
+        }
+        builder.status(status)
                 .withDetail("state", info.state().word())
                 .withDetail("activePeers", views.active().size())
                 .withDetail("passivePeers", views.passive().size())
                 .withDetail("minimumPeers", minimumPeers)
                 .withDetail("members", members());
+        if (info.departedPeers() > 0) {
+            builder.withDetail("departedPeers", info.departedPeers());
+        }
         if (info.state() == NodeState.ISOLATED) {
             builder.withDetail("isolatedSince", info.stateSince().toString());
         }
@@ -91,6 +104,7 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         // What a damaged file has lost is still to come from other nodes; one that is alone waits for none.
         boolean lacksEntries = node.store().damaged().isPresent()
                 && info.state() != NodeState.ALONE
+                && info.departedPeers() == 0
                 && (info.state() != NodeState.JOINED || info.catchingUp());
         if (node.store().problem().isPresent() || lacksEntries) {
             return Status.DOWN;
@@ -98,12 +112,18 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         if (info.catchingUp()) {
             return Status.OUT_OF_SERVICE;
         }
+        Status byPeers = activePeers + info.departedPeers() >= minimumPeers ? Status.UP : Status.OUT_OF_SERVICE;
         return switch (info.state()) {
-            case ISOLATED -> Status.DOWN;
+            case ISOLATED -> isolated;
             case LEFT, STOPPED -> Status.OUT_OF_SERVICE;
-            case JOINED, ALONE -> activePeers >= minimumPeers ? Status.UP : Status.OUT_OF_SERVICE;
-            case JOINING ->
-                minimumPeers == 0 && info.attempts().refused() == 0 ? Status.UNKNOWN : Status.OUT_OF_SERVICE;
+            case JOINED, ALONE -> byPeers;
+            case JOINING -> info.departedPeers() > 0 ? byPeers : whileJoining(info);
         };
+    }
+
+    /** A refusal stops the rollout of a new node. It must not also take the node out of service that was there first. */
+    private Status whileJoining(NodeInfo info) {
+        boolean refused = info.attempts().refused() > 0 && !info.startedAt().equals(servingStart);
+        return minimumPeers == 0 && !refused ? Status.UNKNOWN : Status.OUT_OF_SERVICE;
     }
 }

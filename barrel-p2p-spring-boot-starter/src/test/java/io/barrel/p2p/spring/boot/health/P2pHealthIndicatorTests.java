@@ -8,6 +8,7 @@ import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.health.HealthProperties.Isolated;
 import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreStatus;
 import java.nio.file.Path;
@@ -44,6 +45,44 @@ class P2pHealthIndicatorTests {
         assertThat(health(MockNode.joining(silent), 0).getStatus().getCode()).isEqualTo("UNKNOWN");
         assertThat(health(MockNode.joining(refused), 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
         assertThat(health(MockNode.joining(refused), 0).getDetails()).containsEntry("contacts", refused.reasons());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JOINING, 0, UP", "JOINING, 2, UP", "ALONE, 2, UP", "JOINED, 2, UP", "JOINED, 3, OUT_OF_SERVICE"})
+    void peerThatLeftInOrderCountsTowardsTheMinimum(NodeState state, int minimumPeers, String status) {
+        MockNode mock = MockNode.in(state);
+        mock.departedPeers = 1;
+
+        assertThat(health(mock, minimumPeers).getStatus().getCode()).isEqualTo(status);
+        assertThat(health(mock, minimumPeers).getDetails()).containsEntry("departedPeers", 1);
+    }
+
+    @Test
+    void nodeWhosePeersLeftStaysUpWhenTheirSuccessorRefusesIt() {
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        mock.departedPeers = 1;
+
+        assertThat(health(mock, 1).getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void nodeThatServedAloneStaysInServiceWhenANewcomerRefusesIt() {
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
+        mock.become(NodeState.ALONE);
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UP");
+
+        mock.become(NodeState.JOINING);
+
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISOLATED, UP", "JOINING, OUT_OF_SERVICE", "LEFT, OUT_OF_SERVICE"})
+    void isolatedUpKeepsOnlyAnIsolatedNodeInService(NodeState state, String status) {
+        Health health = indicator(MockNode.in(state), 2, Isolated.UP).health();
+
+        assertThat(health.getStatus().getCode()).isEqualTo(status);
     }
 
     @Test
@@ -93,11 +132,15 @@ class P2pHealthIndicatorTests {
     @Test
     void negativeMinimumIsRefused() {
         assertThatExceptionOfType(InvalidConfigurationException.class)
-                .isThrownBy(() -> new P2pHealthIndicator(new MockNode().node, -1))
+                .isThrownBy(() -> indicator(new MockNode(), -1, Isolated.DOWN))
                 .withMessage("health.minimum-peers=-1 must not be negative");
     }
 
     private static Health health(MockNode mock, int minimumPeers) {
-        return new P2pHealthIndicator(mock.node, minimumPeers).health();
+        return indicator(mock, minimumPeers, Isolated.DOWN).health();
+    }
+
+    private static P2pHealthIndicator indicator(MockNode mock, int minimumPeers, Isolated isolated) {
+        return new P2pHealthIndicator(mock.node, new HealthProperties(minimumPeers, isolated));
     }
 }

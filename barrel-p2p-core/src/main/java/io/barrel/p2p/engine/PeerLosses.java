@@ -1,0 +1,61 @@
+package io.barrel.p2p.engine;
+
+import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.event.PeerDown;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Predicate;
+
+/**
+ * Tells active peers that left in order from those that were lost. A peer can say that it leaves on its link or in the
+ * roster, and the roster can learn it before or after the link ends. On the loop.
+ */
+final class PeerLosses {
+
+    /** How many losses are remembered: several times the size of an active view. */
+    private static final int MOST = 64;
+
+    /** The peers that left the active view and were not replaced, oldest first. */
+    private final Deque<Loss> losses = new ArrayDeque<>();
+
+    private static final class Loss {
+
+        private final NodeId peer;
+        private boolean orderly;
+
+        Loss(NodeId peer, boolean orderly) {
+            this.peer = peer;
+            this.orderly = orderly;
+        }
+    }
+
+    /** A peer has left the active view. */
+    void down(PeerDown down) {
+        losses.addLast(new Loss(down.node(), down.reason() == DownReason.GRACEFUL));
+        if (losses.size() > MOST) {
+            losses.removeFirst();
+        }
+    }
+
+    /** A peer has entered the active view. It takes its own former place, or else the one vacated last. */
+    void up(NodeId peer) {
+        if (!losses.removeIf(loss -> loss.peer.equals(peer))) {
+            losses.pollLast();
+        }
+    }
+
+    /**
+     * Counts the peers that have left in order since the last one was lost in another way.
+     *
+     * @param hasLeft whether the roster says that a member has left
+     */
+    int departed(Predicate<NodeId> hasLeft) {
+        int departed = 0;
+        for (Loss loss : losses) {
+            loss.orderly = loss.orderly || hasLeft.test(loss.peer);
+            departed = loss.orderly ? departed + 1 : 0;
+        }
+        return departed;
+    }
+}
