@@ -12,8 +12,8 @@ x-node: &node
   cap_drop: [ ALL ]
   security_opt: [ "no-new-privileges:true" ]
   mem_limit: 512m
-  # Leaving the cluster takes a second at most, then the web server finishes its requests, for up to ten.
-  stop_grace_period: 30s
+  # At most 10 s each to end jobs and leave the cluster, for open requests, for executors, and to hand maps and reminders over.
+  stop_grace_period: 45s
   # Uses only bash, because the image may not have curl.
   healthcheck:
     test:

@@ -25,9 +25,9 @@ spec:
       # Otherwise Kubernetes sets variables such as BARREL_P2P_SERVICE_PORT for the service barrel-p2p, which look like
       # properties.
       enableServiceLinks: false
-      # 5 s until load balancers no longer use the pod, 1 s at most to leave the cluster, 10 s for open requests, 10 s for
-      # executors; the rest is reserve.
-      terminationGracePeriodSeconds: 45
+      # 5 s until load balancers no longer use the pod, then at most 10 s each to end jobs and leave the cluster, for open
+      # requests, for executors, and to hand maps and reminders over; the rest is reserve.
+      terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -68,7 +68,8 @@ spec:
               value: barrel-p2p-peers:9100
             - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
               value: readinessState,p2p
-            # A pod without a peer is not ready, also while it joins. Set 0 for a single replica.
+            # A new pod is not ready until it has joined, so an update stops at one that cannot. A pod whose peers leave in
+            # order stays ready. Set 0 for a single replica.
             - name: BARREL_P2P_HEALTH_MINIMUMPEERS
               value: "1"
           envFrom:

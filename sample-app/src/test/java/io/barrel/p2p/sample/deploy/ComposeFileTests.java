@@ -40,7 +40,10 @@ class ComposeFileTests {
                     .isEqualTo(Dockerfile.FILE);
             assertThat(service.path("image").asString()).isEqualTo(tag);
         }
-        assertThat(new KubernetesManifests().container().getImage()).isEqualTo(tag);
+        assertThat(new KubernetesManifests(KubernetesManifests.Workload.STATEFUL_SET)
+                        .container()
+                        .getImage())
+                .isEqualTo(tag);
     }
 
     @Test

@@ -2,9 +2,8 @@ package io.barrel.p2p.sample.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fabric8.kubernetes.api.model.Container;
+import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -125,13 +126,18 @@ class DeployToolsIT {
         assertThat(result.output()).contains("put your own secret into deploy/compose/.env");
     }
 
-    @Test
-    void kustomizeNamesTheImageAndTheSecret() throws IOException {
+    @ParameterizedTest
+    @EnumSource(Workload.class)
+    void kustomizeNamesTheImageAndTheSecret(Workload workload) throws IOException {
         Tool.assumeInstalled("kubectl");
-        FileSystemUtils.copyRecursively(KubernetesManifests.DIRECTORY, directory);
-        Files.writeString(directory.resolve("cookie.env"), COOKIE + "=a-secret\n");
+        FileSystemUtils.copyRecursively(DeployFiles.DEPLOY, directory);
+        Files.writeString(directory.resolve("kubernetes/cookie.env"), COOKIE + "=a-secret\n");
 
-        Tool.Result result = Tool.run(directory, "kubectl", "kustomize", ".");
+        Tool.Result result = Tool.run(
+                directory,
+                "kubectl",
+                "kustomize",
+                workload.directory().getFileName().toString());
 
         assertThat(result.code()).as(result.output()).isZero();
         List<JsonNode> rendered = Stream.of(result.output().split("(?m)^---$", -1))
@@ -141,19 +147,18 @@ class DeployToolsIT {
                 .filter(object -> !object.path("kind").asString().equals("Secret"))
                 .map(KubernetesObjects::read)
                 .toList();
-        assertThat(objects).hasSameSizeAs(new KubernetesManifests().objects());
-        StatefulSet nodes = objects.stream()
-                .filter(StatefulSet.class::isInstance)
-                .map(StatefulSet.class::cast)
+        assertThat(objects).hasSameSizeAs(new KubernetesManifests(workload).objects());
+        JsonNode container = rendered.stream()
+                .filter(object -> object.path("kind").asString().equals(workload.kind))
                 .findFirst()
-                .orElseThrow();
-        Container container =
-                nodes.getSpec().getTemplate().getSpec().getContainers().get(0);
-        assertThat(container.getImage()).isEqualTo("registry.example.org/barrel-p2p-sample:0.1.0-SNAPSHOT");
+                .orElseThrow()
+                .at("/spec/template/spec/containers/0");
+        assertThat(container.path("image").asString())
+                .isEqualTo("registry.example.org/barrel-p2p-sample:0.1.0-SNAPSHOT");
         assertThat(rendered)
                 .filteredOn(object -> object.at("/metadata/name")
                         .asString()
-                        .equals(container.getEnvFrom().get(0).getSecretRef().getName()))
+                        .equals(container.at("/envFrom/0/secretRef/name").asString()))
                 .singleElement()
                 .satisfies(secret ->
                         assertThat(secret.path("data").propertyNames()).containsExactly(COOKIE));

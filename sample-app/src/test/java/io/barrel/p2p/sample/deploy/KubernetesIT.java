@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Pods of the StatefulSet as processes: they find each other by the name of the headless service, and the probes tell those that
- * have a peer from those that have none.
+ * have joined from those that have not, or have lost their peers.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each pod has a loopback address of its own")
 class KubernetesIT {
@@ -34,7 +36,8 @@ class KubernetesIT {
     @TempDir
     private Path directory;
 
-    private final KubernetesManifests manifests = new KubernetesManifests();
+    private final KubernetesManifests manifests = new KubernetesManifests(Workload.STATEFUL_SET);
+    private final StatefulSet nodes = manifests.one(StatefulSet.class);
     private String test = "";
     private final List<Container> pods = new ArrayList<>();
 
@@ -52,11 +55,11 @@ class KubernetesIT {
     }
 
     @Test
-    void podIsReadyAsLongAsItHasAPeer() throws IOException, InterruptedException {
+    void podIsReadyOnceItHasAPeerAndStaysSoWhenThatLeaves() throws IOException, InterruptedException {
         Image image = Image.build(Files.createDirectory(directory.resolve("image")));
         List<String> names = List.of(name(0), name(1));
-        List<Host> hosts = Host.make(
-                directory.resolve("hosts"), names, manifests.nodes().getSpec().getServiceName());
+        List<Host> hosts =
+                Host.make(directory.resolve("hosts"), names, nodes.getSpec().getServiceName());
 
         Container first = start(image, names.get(0), hosts.get(0));
         awaitProbes(first, 200, 200, 503);
@@ -71,6 +74,13 @@ class KubernetesIT {
         }
 
         second.stop(Duration.ofSeconds(manifests.pod().getTerminationGracePeriodSeconds()));
+        await().atMost(PATIENCE)
+                .until(() -> first.json("/actuator/p2p/views").path("active").isEmpty());
+        assertThat(probes(first)).containsExactly(200, 200, 200);
+
+        Container again = start(image, names.get(1), hosts.get(1));
+        awaitProbes(again, 200, 200, 200);
+        again.close();
         awaitProbes(first, 200, 200, 503);
     }
 
@@ -79,8 +89,8 @@ class KubernetesIT {
     void newCookieReachesEveryPodAndNothingIsLost() throws IOException, InterruptedException {
         Image image = Image.build(Files.createDirectory(directory.resolve("image")));
         List<String> names = List.of(name(0), name(1), name(2));
-        List<Host> hosts = Host.make(
-                directory.resolve("hosts"), names, manifests.nodes().getSpec().getServiceName());
+        List<Host> hosts =
+                Host.make(directory.resolve("hosts"), names, nodes.getSpec().getServiceName());
         List<String> commands = commandsOfThePage();
         Files.createDirectories(directory.resolve("deploy/kubernetes"));
         run(commands.get(0));
@@ -178,7 +188,7 @@ class KubernetesIT {
     }
 
     private String name(int ordinal) {
-        return manifests.nodes().getMetadata().getName() + "-" + ordinal;
+        return nodes.getMetadata().getName() + "-" + ordinal;
     }
 
     private void awaitProbes(Container pod, Integer... expected) {
@@ -202,8 +212,7 @@ class KubernetesIT {
                                 .path("active")
                                 .valueStream()
                                 .map(active -> active.path("node").asString()))
-                        .containsExactly(
-                                peer + "@" + manifests.nodes().getMetadata().getName()));
+                        .containsExactly(peer + "@" + nodes.getMetadata().getName()));
     }
 
     private static Collection<String> components(Container pod, String group) {

@@ -3,23 +3,73 @@ package io.barrel.p2p.sample.deploy;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** What is applied from {@code deploy/kubernetes}. */
+/** What is applied from {@code deploy/kubernetes} or {@code deploy/kubernetes-deployment}. */
 final class KubernetesManifests {
 
     static final Path DIRECTORY = DeployFiles.DEPLOY.resolve("kubernetes");
 
-    private final JsonNode kustomization = DeployFiles.yaml(DIRECTORY.resolve("kustomization.yaml"));
-    private final List<HasMetadata> objects = DeployFiles.strings(kustomization.path("resources")).stream()
-            .map(file -> KubernetesObjects.read(DeployFiles.yaml(DIRECTORY.resolve(file))))
-            .toList();
+    /** The kinds of workload for which there are manifests. */
+    enum Workload {
+        STATEFUL_SET("StatefulSet", DIRECTORY),
+        DEPLOYMENT("Deployment", DIRECTORY.resolveSibling("kubernetes-deployment"));
+
+        final String kind;
+        private final String directory;
+
+        Workload(String kind, Path directory) {
+            this.kind = kind;
+            this.directory = directory.toString();
+        }
+
+        Path directory() {
+            return Path.of(directory);
+        }
+    }
+
+    private final Workload workload;
+    private final JsonNode kustomization;
+    private final List<HasMetadata> objects;
+
+    KubernetesManifests(Workload workload) {
+        this.workload = workload;
+        this.kustomization = DeployFiles.yaml(workload.directory().resolve("kustomization.yaml"));
+        this.objects = applied(workload.directory());
+    }
+
+    /** The resources of a kustomization and of its bases, without those that its patches delete. */
+    private static List<HasMetadata> applied(Path directory) {
+        JsonNode kustomization = DeployFiles.yaml(directory.resolve("kustomization.yaml"));
+        List<String> deleted = kustomization
+                .path("patches")
+                .valueStream()
+                .map(patch -> DeployFiles.parseYaml(patch.path("patch").asString()))
+                .filter(patch -> patch.path("$patch").asString().equals("delete"))
+                .map(patch -> patch.path("kind").asString())
+                .toList();
+        return DeployFiles.strings(kustomization.path("resources")).stream()
+                .map(directory::resolve)
+                .flatMap(path -> Files.isDirectory(path)
+                        ? applied(path).stream()
+                        : Stream.of(KubernetesObjects.read(DeployFiles.yaml(path))))
+                .filter(object -> !deleted.contains(object.getKind()))
+                .toList();
+    }
 
     JsonNode kustomization() {
         return kustomization;
@@ -45,16 +95,35 @@ final class KubernetesManifests {
         return found.get(0);
     }
 
-    StatefulSet nodes() {
-        return one(StatefulSet.class);
+    int replicas() {
+        return ofWorkload(StatefulSetSpec::getReplicas, DeploymentSpec::getReplicas);
+    }
+
+    Map<String, String> selector() {
+        return ofWorkload(StatefulSetSpec::getSelector, DeploymentSpec::getSelector)
+                .getMatchLabels();
+    }
+
+    PodTemplateSpec template() {
+        return ofWorkload(StatefulSetSpec::getTemplate, DeploymentSpec::getTemplate);
+    }
+
+    List<PersistentVolumeClaim> claims() {
+        return ofWorkload(StatefulSetSpec::getVolumeClaimTemplates, spec -> List.of());
+    }
+
+    private <T> T ofWorkload(Function<StatefulSetSpec, T> ofSet, Function<DeploymentSpec, T> ofDeployment) {
+        return workload == Workload.STATEFUL_SET
+                ? ofSet.apply(one(StatefulSet.class).getSpec())
+                : ofDeployment.apply(one(Deployment.class).getSpec());
     }
 
     Map<String, String> podLabels() {
-        return nodes().getSpec().getTemplate().getMetadata().getLabels();
+        return template().getMetadata().getLabels();
     }
 
     PodSpec pod() {
-        return nodes().getSpec().getTemplate().getSpec();
+        return template().getSpec();
     }
 
     Container container() {

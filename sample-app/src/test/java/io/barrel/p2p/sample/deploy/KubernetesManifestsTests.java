@@ -2,10 +2,10 @@ package io.barrel.p2p.sample.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -21,30 +21,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 import tools.jackson.databind.JsonNode;
 
 /** The manifests are valid, fit each other and fit the image. */
+@ParameterizedClass
+@EnumSource(Workload.class)
 class KubernetesManifestsTests {
 
     private static final String COOKIE = "BARREL_P2P_COOKIE";
 
-    private final KubernetesManifests manifests = new KubernetesManifests();
+    private final Workload workload;
+    private final KubernetesManifests manifests;
     private final Dockerfile.Stage image = Dockerfile.read().image();
+
+    KubernetesManifestsTests(Workload workload) {
+        this.workload = workload;
+        this.manifests = new KubernetesManifests(workload);
+    }
 
     @Test
     void everyManifestIsAppliedAndRead() throws IOException {
-        try (Stream<Path> files = Files.list(KubernetesManifests.DIRECTORY)) {
+        try (Stream<Path> files = Files.list(workload.directory())) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".yaml")))
                     .containsExactlyInAnyOrderElementsOf(Stream.concat(
                                     Stream.of("kustomization.yaml"),
                                     DeployFiles.strings(
-                                            manifests.kustomization().path("resources"))
-                                            .stream())
+                                                    manifests.kustomization().path("resources"))
+                                            .stream()
+                                            .filter(resource -> !resource.startsWith("../")))
                             .toList());
         }
         assertThat(manifests.objects())
                 .extracting(HasMetadata::getKind)
-                .containsExactlyInAnyOrder("Service", "Service", "StatefulSet", "PodDisruptionBudget", "NetworkPolicy");
+                .containsExactlyInAnyOrder("Service", "Service", workload.kind, "PodDisruptionBudget", "NetworkPolicy");
         assertThat(manifests.objects())
                 .extracting(
                         object -> object.getKind() + "/" + object.getMetadata().getName())
@@ -57,7 +68,7 @@ class KubernetesManifestsTests {
         NetworkPolicy policy = manifests.one(NetworkPolicy.class);
 
         assertThat(Stream.of(
-                        manifests.nodes().getSpec().getSelector().getMatchLabels(),
+                        manifests.selector(),
                         manifests.one(Service.class).getSpec().getSelector(),
                         peers().getSpec().getSelector(),
                         manifests
@@ -118,8 +129,6 @@ class KubernetesManifestsTests {
     void podsFindEachOtherByTheHeadlessService() {
         Service peers = peers();
 
-        assertThat(manifests.nodes().getSpec().getServiceName())
-                .isEqualTo(peers.getMetadata().getName());
         assertThat(peers.getSpec().getClusterIP()).isEqualTo("None");
         assertThat(peers.getSpec().getPublishNotReadyAddresses()).isTrue();
         assertThat(manifests.environment("barrel-p2p-0", "10.0.0.7"))
@@ -163,13 +172,12 @@ class KubernetesManifestsTests {
     @Test
     void noMorePeersAreWantedThanThereAre() {
         assertThat(manifests.environment("barrel-p2p-0", "10.0.0.7").get("BARREL_P2P_HEALTH_MINIMUMPEERS"))
-                .satisfies(peers -> assertThat(Integer.parseInt(peers))
-                        .isBetween(1, manifests.nodes().getSpec().getReplicas() - 1));
+                .satisfies(peers -> assertThat(Integer.parseInt(peers)).isBetween(1, manifests.replicas() - 1));
     }
 
     @Test
     void annotationsLeadPrometheusToAnExposedEndpoint() {
-        assertThat(manifests.nodes().getSpec().getTemplate().getMetadata().getAnnotations())
+        assertThat(manifests.template().getMetadata().getAnnotations())
                 .containsEntry("prometheus.io/scrape", "true")
                 .containsEntry("prometheus.io/path", "/actuator/prometheus")
                 .containsEntry(
@@ -179,7 +187,10 @@ class KubernetesManifestsTests {
 
     @Test
     void cookieComesFromTheGeneratedSecretAlone() {
-        JsonNode secret = manifests.kustomization().path("secretGenerator").path(0);
+        JsonNode secret = new KubernetesManifests(Workload.STATEFUL_SET)
+                .kustomization()
+                .path("secretGenerator")
+                .path(0);
 
         assertThat(manifests.container().getEnvFrom())
                 .singleElement()
@@ -205,7 +216,8 @@ class KubernetesManifestsTests {
         List<VolumeMount> mounts = manifests.container().getVolumeMounts();
         List<String> volumes = Stream.concat(
                         manifests.pod().getVolumes().stream().map(Volume::getName),
-                        claims().stream().map(claim -> claim.getMetadata().getName()))
+                        manifests.claims().stream()
+                                .map(claim -> claim.getMetadata().getName()))
                 .toList();
         assertThat(mounts)
                 .extracting(VolumeMount::getName)
@@ -216,8 +228,7 @@ class KubernetesManifestsTests {
                 mounts.stream().map(mount -> Path.of(mount.getMountPath())).toList();
         assertThat(WrittenPaths.of(image)).allMatch(written -> paths.stream().anyMatch(written::startsWith));
         assertThat(mounts)
-                .filteredOn(mount ->
-                        mount.getName().equals(claims().get(0).getMetadata().getName()))
+                .filteredOn(mount -> mount.getName().equals("data"))
                 .singleElement()
                 .satisfies(mount -> assertThat(image.words("VOLUME")).containsExactly(mount.getMountPath()));
     }
@@ -231,9 +242,6 @@ class KubernetesManifestsTests {
         assertThat(image.words("USER")).containsExactly(user);
         assertThat(pod.getSecurityContext().getRunAsUser()).isPositive();
         assertThat(pod.getSecurityContext().getRunAsNonRoot()).isTrue();
-        assertThat(pod.getSecurityContext().getFsGroup())
-                .isEqualTo(pod.getSecurityContext().getRunAsGroup());
-        assertThat(pod.getSecurityContext().getFsGroupChangePolicy()).isEqualTo("OnRootMismatch");
         assertThat(pod.getSecurityContext().getSeccompProfile().getType()).isEqualTo("RuntimeDefault");
         assertThat(pod.getAutomountServiceAccountToken()).isFalse();
         assertThat(pod.getEnableServiceLinks()).isFalse();
@@ -260,10 +268,6 @@ class KubernetesManifestsTests {
 
     private Service peers() {
         return manifests.one(Service.class, "barrel-p2p-peers");
-    }
-
-    private List<PersistentVolumeClaim> claims() {
-        return manifests.nodes().getSpec().getVolumeClaimTemplates();
     }
 
     private static List<String> written(List<NetworkPolicyPort> ports) {

@@ -2,6 +2,7 @@ package io.barrel.p2p.sample.deploy;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
@@ -24,6 +25,7 @@ final class KubernetesObjects {
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(
             "Service", Service.class,
             "StatefulSet", StatefulSet.class,
+            "Deployment", Deployment.class,
             "NetworkPolicy", NetworkPolicy.class,
             "PodDisruptionBudget", PodDisruptionBudget.class);
 

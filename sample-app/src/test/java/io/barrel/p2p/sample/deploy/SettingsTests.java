@@ -2,12 +2,14 @@ package io.barrel.p2p.sample.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every variable that a file sets is a property of the application. */
@@ -36,9 +38,10 @@ class SettingsTests {
                         .allMatch(known::has));
     }
 
-    @Test
-    void variablesOfKubernetesAreProperties() {
-        List<EnvVar> variables = new KubernetesManifests().container().getEnv();
+    @ParameterizedTest
+    @EnumSource(Workload.class)
+    void variablesOfKubernetesAreProperties(Workload workload) {
+        List<EnvVar> variables = new KubernetesManifests(workload).container().getEnv();
         // Used in the value of another.
         assertThat(variables)
                 .filteredOn(variable -> !variable.getName().equals("POD_NAME"))
