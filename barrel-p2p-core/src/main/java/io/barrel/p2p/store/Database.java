@@ -29,9 +29,26 @@ final class Database implements AutoCloseable {
 
     private static final Hasher64 XXH3 = Hashing.xxh3_64();
 
-    /** Each transaction is on disk when it ends, also on macOS, where that needs more than {@code fsync}. */
+    /**
+     * The size of a page in new files. A row that fills a little more than half of a page has it to itself, so with
+     * larger pages a value of 1,000 or 2,000 bytes would take more than twice its size.
+     */
+    private static final int PAGE_BYTES = 1_024;
+
+    /** The log is moved into the file when it has this size, and is cut back to it after a larger transaction. */
+    private static final int LOG_BYTES = 4 << 20;
+
+    /**
+     * With an exclusive lock, SQLite keeps the index of its log in the heap and needs no shared memory mapping, which
+     * many FUSE mounts lack. It must be set before the file is first read. Each transaction is on disk when it ends,
+     * also on macOS, where that needs more than {@code fsync}.
+     */
     private static final List<String> SETTINGS = List.of(
-            "PRAGMA busy_timeout=5000", "PRAGMA journal_mode=WAL", "PRAGMA synchronous=FULL", "PRAGMA fullfsync=1");
+            "PRAGMA busy_timeout=5000",
+            "PRAGMA locking_mode=EXCLUSIVE",
+            "PRAGMA page_size=" + PAGE_BYTES,
+            "PRAGMA synchronous=FULL",
+            "PRAGMA fullfsync=1");
 
     /** Holds archived entries. A file may lack it, and earlier versions do not read it. */
     private static final String ARCHIVE = "archive";
@@ -40,10 +57,14 @@ final class Database implements AutoCloseable {
             + " key BLOB NOT NULL, version BLOB NOT NULL, value BLOB, hash INTEGER NOT NULL, PRIMARY KEY (part, key))"
             + " WITHOUT ROWID";
 
-    /** The tables of format 1, and which format was written by which version of this software. */
+    /**
+     * The tables of format 1, and which format was written by which version of this software. Earlier versions made
+     * {@code entries} WITHOUT ROWID, where a row that exceeds a quarter of a page takes an overflow page. The same
+     * statements work on both.
+     */
     private static final List<String> TABLES = List.of(
             "CREATE TABLE entries (part TEXT NOT NULL, key BLOB NOT NULL, version BLOB NOT NULL, value BLOB,"
-                    + " hash INTEGER NOT NULL, PRIMARY KEY (part, key)) WITHOUT ROWID",
+                    + " hash INTEGER NOT NULL, PRIMARY KEY (part, key))",
             "CREATE TABLE formats (format INTEGER PRIMARY KEY, software TEXT NOT NULL)");
 
     private final Connection connection;
@@ -54,26 +75,33 @@ final class Database implements AutoCloseable {
 
     /** Opens a file, which may be empty. */
     static Database open(Path file) throws SQLException {
-        return open(file, SETTINGS);
+        return open(
+                file.toUri().toString(),
+                "PRAGMA journal_mode=WAL",
+                "PRAGMA wal_autocheckpoint=" + LOG_BYTES / PAGE_BYTES,
+                "PRAGMA journal_size_limit=" + LOG_BYTES);
     }
 
     /** Opens an empty file that is deleted if it cannot be completed, so it needs no log. */
     static Database openStaged(Path file) throws SQLException {
-        return open(file, List.of("PRAGMA journal_mode=OFF", "PRAGMA synchronous=FULL", "PRAGMA fullfsync=1"));
+        return open(file.toUri().toString(), "PRAGMA journal_mode=OFF");
     }
 
-    private static Database open(Path file, List<String> settings) throws SQLException {
+    /** Takes a URI, because SQLite takes parameters after a question mark. */
+    private static Database open(String file, String... further) throws SQLException {
         Properties properties = new Properties();
         // Otherwise the driver runs a query after each INSERT.
         properties.setProperty("jdbc.get_generated_keys", "false");
-        // As a URI, because SQLite takes parameters after a question mark.
-        Connection connection = driver().connect("jdbc:sqlite:" + file.toUri(), properties);
+        Connection connection = driver().connect("jdbc:sqlite:" + file, properties);
         if (connection == null) {
             throw new SQLException(DRIVER + " does not open " + file);
         }
         Database database = new Database(connection);
         try {
-            for (String setting : settings) {
+            for (String setting : SETTINGS) {
+                database.run(setting);
+            }
+            for (String setting : further) {
                 database.run(setting);
             }
             return database;
@@ -114,6 +142,16 @@ final class Database implements AutoCloseable {
     /** Whether it has no table. */
     boolean isEmpty() throws SQLException {
         return "0".equals(ask("SELECT count(*) FROM sqlite_schema"));
+    }
+
+    /** Whether it has the layout of earlier versions, in which large values take several times their size. */
+    boolean isWasteful() throws SQLException {
+        return format() == 1 && !Integer.toString(PAGE_BYTES).equals(ask("PRAGMA page_size"));
+    }
+
+    /** Copies it into an empty file, as of the last transaction. The copy is on disk on return. */
+    void copyTo(Path empty) throws SQLException {
+        run("VACUUM INTO '" + empty.toUri().toString().replace("'", "''") + "'");
     }
 
     /** The first column of the only row. */
@@ -225,7 +263,8 @@ final class Database implements AutoCloseable {
     /** Reads everything that can be read. */
     void read(Rows rows) throws SQLException {
         try {
-            rows.expect("ok".equals(ask("PRAGMA quick_check(1)")));
+            // Unlike quick_check, this compares the index with its table.
+            rows.expect("ok".equals(ask("PRAGMA integrity_check(1)")));
         } catch (SQLException e) {
             rows.expectDamage(e);
         }
@@ -240,18 +279,19 @@ final class Database implements AutoCloseable {
     }
 
     private void read(String table, Rows rows) throws SQLException {
-        read(table, "part ASC, key ASC", rows);
+        read(table, "", rows);
         if (rows.isDamaged()) {
-            // Finds the entries behind the damage.
-            rows.sort();
-            read(table, "part DESC, key DESC", rows);
+            // Each order finds entries up to the damage, from another side. In a table without rowid, the first fails.
+            for (String order : List.of("rowid DESC", "part DESC, key DESC", "part, key")) {
+                rows.sort();
+                read(table, " ORDER BY " + order, rows);
+            }
         }
     }
 
     private void read(String table, String order, Rows rows) throws SQLException {
         try (Statement once = connection.createStatement();
-                ResultSet row = once.executeQuery(
-                        "SELECT part, key, version, value, hash FROM " + table + " ORDER BY " + order)) {
+                ResultSet row = once.executeQuery("SELECT part, key, version, value, hash FROM " + table + order)) {
             while (row.next()) {
                 String part = row.getString(1);
                 byte[] key = row.getBytes(2);

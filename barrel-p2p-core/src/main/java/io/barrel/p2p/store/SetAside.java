@@ -68,12 +68,7 @@ final class SetAside {
     /** Writes entries to a new file, which is never deleted; returns its name. */
     Path entries(String software, Iterator<NodeOutput.Keep> entries) throws IOException, SQLException {
         Path to = unused("set-aside-");
-        StagedFile.write(files, to, staged -> {
-            try (Database database = Database.openStaged(staged)) {
-                database.create(software);
-                database.write(entries);
-            }
-        });
+        StagedFile.write(files, to, StagedFile.store(software, entries));
         return to;
     }
 
@@ -105,9 +100,7 @@ final class SetAside {
     /** Copies a database before it is changed to another format. */
     void copy(Database database, int format) throws IOException, SQLException {
         Path to = beside("format-" + format + "-");
-        files.stage(to, new byte[0]);
-        database.run("VACUUM INTO '" + to.toString().replace("'", "''") + "'");
-        files.forceDirectory(to);
+        StagedFile.write(files, to, database::copyTo);
     }
 
     /**

@@ -73,6 +73,7 @@ public final class SqliteStore implements EntryStore {
             return StoreContent.NOTHING;
         }
         try {
+            StagedFile.clean(files, directory);
             Rows rows = read();
             Path damaged = rows.isDamaged() ? begin() : null;
             if (damaged != null) {
@@ -86,6 +87,11 @@ public final class SqliteStore implements EntryStore {
                 writeAgain(rows);
             } else {
                 entries = rows.size();
+                // An earlier version leaves it when it is killed.
+                files.delete(SecureFiles.sibling(file, "-shm"));
+                if (open().isWasteful()) {
+                    rebuild(rows);
+                }
             }
             return new StoreContent(rows.entries(), damaged);
         } catch (SQLException | IOException e) {
@@ -133,6 +139,29 @@ public final class SqliteStore implements EntryStore {
         } catch (SQLException e) {
             rows.expectDamage(e);
         }
+    }
+
+    /** Replaces the file by one with the present layout. If that fails, the node goes on with the former one. */
+    private void rebuild(Rows rows) throws SQLException, IOException {
+        long before = bytes();
+        close();
+        try {
+            if (Files.exists(SecureFiles.sibling(file, "-wal"))) {
+                // SQLite would apply it to the new file.
+                throw new IOException("its log cannot be written into it");
+            }
+            StagedFile.write(files, file, StagedFile.store(software, changes(rows.entries(), true)));
+            log.atInfo().log("{} was rebuilt: {} bytes before, {} now", file, before, bytes());
+        } catch (SQLException | IOException e) {
+            log.atWarn()
+                    .addKeyValue("filePath", file)
+                    .log(
+                            "{} could not be rebuilt: {}. Nothing is lost, but large values take more disk space. The"
+                                    + " next start tries again",
+                            file,
+                            isFull(e) ? "its disk is full" : e.getMessage());
+        }
+        open();
     }
 
     /** Renames the damaged file, so that the next entry creates another one; returns the new name. */

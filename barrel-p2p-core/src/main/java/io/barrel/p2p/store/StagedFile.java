@@ -1,9 +1,11 @@
 package io.barrel.p2p.store;
 
 import io.barrel.p2p.disk.SecureFiles;
+import io.barrel.p2p.node.NodeOutput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.Iterator;
 
 /** Writes a database under a temporary name and then renames it, so that a file with its final name is complete. */
 final class StagedFile {
@@ -16,6 +18,21 @@ final class StagedFile {
     @FunctionalInterface
     interface Content {
         void writeTo(Path staged) throws IOException, SQLException;
+    }
+
+    /** A store with these entries. */
+    static Content store(String software, Iterator<NodeOutput.Keep> entries) {
+        return staged -> {
+            try (Database database = Database.openStaged(staged)) {
+                database.create(software);
+                database.write(entries);
+            }
+        };
+    }
+
+    /** Deletes what a crash has left in a directory. */
+    static void clean(SecureFiles files, Path directory) throws IOException {
+        files.delete(directory.resolve(NAME));
     }
 
     /** Creates or replaces a file, with mode 0600. Durable on return. One at a time in a directory. */

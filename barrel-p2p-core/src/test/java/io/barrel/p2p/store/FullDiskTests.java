@@ -16,10 +16,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,16 +89,43 @@ class FullDiskTests {
     }
 
     @Test
-    void startSaysThatTheDiskIsFull() throws IOException {
+    void fileOfAnEarlierVersionIsUsedAsItIsWithoutRoomForItsRebuild() throws IOException, SQLException {
+        Path directory = Files.createDirectory(disk.resolve("store"));
+        EarlierStore.write(directory, 200, 1_000);
+        Path ballast = Files.write(disk.resolve("ballast"), new byte[1 << 20]);
+        SqliteStore store = new SqliteStore(directory, Clock.systemUTC(), "1.2");
+        assertThat(store.load().entries().get(PART)).hasSize(200);
+        assertThat(store.write(List.of(keep("more", 1, "small")))).isTrue();
+        store.close();
+        assertThat(directory.toFile().list()).containsExactly(SqliteStore.FILE);
+        assertThat(store.bytes()).isGreaterThan(800_000);
+
+        Files.delete(ballast);
+        assertThat(store.load().entries().get(PART)).hasSize(201);
+        store.close();
+        assertThat(store.bytes()).isLessThan(400_000);
+    }
+
+    @Test
+    void setAsideThatDoesNotFitFailsAndLeavesNoFile() {
+        SqliteStore store = new SqliteStore(disk.resolve("store"), Clock.systemUTC(), "1.2");
+        List<ReplicaEntry> entries = IntStream.range(0, 40)
+                .mapToObj(i -> Entries.entry("key " + i, 1, LARGE))
+                .toList();
+        assertThatExceptionOfType(StoreException.class)
+                .isThrownBy(() -> store.setAside(PART, entries))
+                .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.DISK_FULL));
+        assertThat(disk.resolve("store")).isEmptyDirectory();
+    }
+
+    @Test
+    void storeIsReadFromAFullDiskAndTheStartSaysThatItIsFull() throws IOException {
         SqliteStore store = new SqliteStore(disk.resolve("store"), Clock.systemUTC(), "1.2");
         store.write(List.of(keep("first", 1, "small")));
         store.close();
         fill();
-        SqliteStore again = new SqliteStore(disk.resolve("store"), Clock.systemUTC(), "1.2");
-        assertThatExceptionOfType(NodeStartException.class)
-                .isThrownBy(again::load)
-                .withMessageContaining("disk is full")
-                .satisfies(e -> assertThat(e.remedy()).contains("Free some space"));
+        assertThat(store.load().entries().get(PART)).hasSize(1);
+        store.close();
         assertThatExceptionOfType(NodeStartException.class)
                 .isThrownBy(() -> {
                     try (DataDirectory data = DataDirectory.open(disk.resolve("data"))) {
