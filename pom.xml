@@ -328,26 +328,42 @@
                         </execution>
                     </executions>
                 </plugin>
-                <!-- Fails on what breaks a program that was written against the last release; src/released/keep made its jars. -->
+                <!-- Fails on what breaks a program that was written against a release; src/released/keep made the jars. -->
                 <plugin>
                     <groupId>com.github.siom79.japicmp</groupId>
                     <artifactId>japicmp-maven-plugin</artifactId>
                     <version>0.27.0</version>
                     <executions>
                         <execution>
-                            <id>released-api</id>
+                            <id>api-of-99ba390</id>
                             <phase>package</phase>
                             <goals>
                                 <goal>cmp</goal>
                             </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/src/released/99ba390/api/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
+                        <execution>
+                            <id>api-of-e3651f1</id>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/src/released/e3651f1/api/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
                         </execution>
                     </executions>
                     <configuration>
-                        <oldVersion>
-                            <file>
-                                <path>${maven.multiModuleProjectDirectory}/src/released/api/${project.artifactId}.jar</path>
-                            </file>
-                        </oldVersion>
                         <newVersion>
                             <file>
                                 <path>${project.build.directory}/${project.build.finalName}.jar</path>

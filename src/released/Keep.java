@@ -27,7 +27,8 @@ import jdk.internal.org.objectweb.asm.tree.InnerClassNode;
 import jdk.internal.org.objectweb.asm.tree.MethodNode;
 
 /**
- * Keeps of the published jars what later builds are tried with; the script beside it runs it.
+ * Extracts from the published jars of a release what later builds are tested against. The script beside it runs it, and
+ * gives each release a directory of its own:
  *
  * <pre>
  * api/ARTIFACT.jar   the documented API without code: what programs were compiled with

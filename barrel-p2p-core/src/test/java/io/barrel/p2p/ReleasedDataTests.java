@@ -3,38 +3,42 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.MapStatus;
 import io.barrel.p2p.revocation.Revocation;
 import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.security.Pin;
+import io.barrel.p2p.store.EntryStore;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Data directories that three nodes of a release wrote. The first rotated its identity, then its certificate, and revoked the third;
- * the second rotated its identity after that.
- */
+/** Data directories that three nodes of each release wrote. */
 class ReleasedDataTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -43,99 +47,266 @@ class ReleasedDataTests {
     private static final NodeId N2 = NodeId.of("n2@released");
     private static final NodeId N3 = NodeId.of("n3@released");
 
-    private static final String KEY1 = "4824045a7d4ef1c0134f937cbd2b22774f2f0bb564fe55a0b1660fbdc0217148";
-    private static final String KEY1_BEFORE = "701515d7a45c044a25a6f44117a3741504bf221326c194bdf35d57fb312c30a6";
-    private static final String KEY2 = "a6138c88fd90d2457e158a452f020ca530cf1803db59685308c6570bbaddffd6";
-    private static final String KEY2_BEFORE = "b7732059b3e351ad736e9dd74b431d74adee9d83d0cc347f6dfd204cb2852d69";
-    private static final String KEY3 = "53487f5668dda5728552d82b421c9b7fabd4797d83f4aaa06847e62b0280264e";
-
     @TempDir
     Path base;
 
     private final List<BarrelP2p> nodes = new ArrayList<>();
     private final List<P2pEvent> events = new CopyOnWriteArrayList<>();
 
-    @BeforeEach
-    void unpack() throws IOException {
-        try (InputStream file = ReleasedDataTests.class.getResourceAsStream("/released/data-99ba390.zip");
-                ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(file))) {
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                Path path = base.resolve(entry.getName());
-                if (entry.isDirectory()) {
-                    Files.createDirectories(path);
-                    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
-                } else {
-                    Files.copy(zip, path);
-                    Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
-                }
-            }
-        }
-    }
-
     @AfterEach
     void stop() {
         nodes.forEach(BarrelP2p::close);
     }
 
-    @Test
-    void identitiesPinsRevocationsAndIncarnationsAreThose() {
-        BarrelP2p n1 = start(N1);
-        assertThat(n1.node().orElseThrow().fingerprint()).isEqualTo(KEY1);
-        assertThat(n1.node().orElseThrow().incarnation()).isGreaterThan(117_805_193_135_980_544L);
-        assertThat(n1.authentication().map(AuthStatus::certificate))
-                .hasValueSatisfying(certificate ->
-                        assertThat(certificate.notBefore()).isEqualTo(Instant.parse("2026-12-17T03:30:04Z")));
-        assertThat(pins(n1)).containsExactlyInAnyOrder(N2 + " " + KEY2_BEFORE + " TOFU", N3 + " " + KEY3 + " TOFU");
-        assertThat(n1.revocations().all()).singleElement().satisfies(revocation -> {
-            assertThat(revocation.node()).isEqualTo(N3);
-            assertThat(revocation.keys()).containsExactly(KEY3);
-            assertThat(revocation.reason()).isEqualTo("lost laptop");
-            assertThat(revocation.effect()).isEqualTo(Revocation.Effect.IN_FORCE);
-        });
-        assertThat(n1.revocations().isRevoked(N3)).isTrue();
+    /** The first node rotated its identity, then its certificate, and revoked the third; the second rotated its identity after that. */
+    @Nested
+    class Of99ba390 {
 
-        BarrelP2p n2 = start(N2);
-        assertThat(n2.node().orElseThrow().fingerprint()).isEqualTo(KEY2);
-        assertThat(pins(n2)).containsExactlyInAnyOrder(N1 + " " + KEY1 + " SUCCESSION", N3 + " " + KEY3 + " TOFU");
-        assertThat(n2.trustStore().find(N1).map(Pin::predecessors)).hasValue(List.of(KEY1_BEFORE));
-        assertThat(n2.revocations().all()).isEmpty();
+        private static final String KEY1 = "4824045a7d4ef1c0134f937cbd2b22774f2f0bb564fe55a0b1660fbdc0217148";
+        private static final String KEY1_BEFORE = "701515d7a45c044a25a6f44117a3741504bf221326c194bdf35d57fb312c30a6";
+        private static final String KEY2 = "a6138c88fd90d2457e158a452f020ca530cf1803db59685308c6570bbaddffd6";
+        private static final String KEY2_BEFORE = "b7732059b3e351ad736e9dd74b431d74adee9d83d0cc347f6dfd204cb2852d69";
+        private static final String KEY3 = "53487f5668dda5728552d82b421c9b7fabd4797d83f4aaa06847e62b0280264e";
 
-        // The backups too.
-        assertThat(n1.keyRotation().rollbackIdentity().fingerprint()).isEqualTo(KEY1_BEFORE);
+        @BeforeEach
+        void unpack() throws IOException {
+            Release.V_99BA390.unpackData(base);
+        }
+
+        @Test
+        void identitiesPinsRevocationsAndIncarnationsAreThose() {
+            BarrelP2p n1 = start(N1);
+            assertThat(n1.node().orElseThrow().fingerprint()).isEqualTo(KEY1);
+            assertThat(n1.node().orElseThrow().incarnation()).isGreaterThan(117_805_193_135_980_544L);
+            assertThat(n1.authentication().map(AuthStatus::certificate))
+                    .hasValueSatisfying(certificate ->
+                            assertThat(certificate.notBefore()).isEqualTo(Instant.parse("2026-12-17T03:30:04Z")));
+            assertThat(pins(n1)).containsExactlyInAnyOrder(N2 + " " + KEY2_BEFORE + " TOFU", N3 + " " + KEY3 + " TOFU");
+            assertThat(n1.revocations().all()).singleElement().satisfies(revocation -> {
+                assertThat(revocation.node()).isEqualTo(N3);
+                assertThat(revocation.keys()).containsExactly(KEY3);
+                assertThat(revocation.reason()).isEqualTo("lost laptop");
+                assertThat(revocation.effect()).isEqualTo(Revocation.Effect.IN_FORCE);
+            });
+            assertThat(n1.revocations().isRevoked(N3)).isTrue();
+
+            BarrelP2p n2 = start(N2);
+            assertThat(n2.node().orElseThrow().fingerprint()).isEqualTo(KEY2);
+            assertThat(pins(n2)).containsExactlyInAnyOrder(N1 + " " + KEY1 + " SUCCESSION", N3 + " " + KEY3 + " TOFU");
+            assertThat(n2.trustStore().find(N1).map(Pin::predecessors)).hasValue(List.of(KEY1_BEFORE));
+            assertThat(n2.revocations().all()).isEmpty();
+
+            // The backups too.
+            assertThat(n1.keyRotation().rollbackIdentity().fingerprint()).isEqualTo(KEY1_BEFORE);
+        }
+
+        @Test
+        void nodesMeetAgain() {
+            BarrelP2p n1 = start(N1);
+            BarrelP2p n2 = start(N2, contact(n1));
+            await().atMost(PATIENCE)
+                    .until(() -> nodes.stream().allMatch(node -> node.roster().count(MemberStatus.ALIVE) == 2));
+            assertThat(pins(n1)).contains(N2 + " " + KEY2 + " SUCCESSION");
+            await().atMost(PATIENCE).until(() -> n2.revocations().isRevoked(N3));
+
+            start(N3, contact(n1));
+            await().atMost(PATIENCE)
+                    .until(() -> events.stream()
+                            .anyMatch(event -> event instanceof AuthenticationFailed failed
+                                    && failed.reason() == AuthFailure.REVOKED));
+        }
+
+        private BarrelP2p start(NodeId name, String... contacts) {
+            return launch(
+                    name,
+                    new QuicRuntime(),
+                    BarrelP2pConfig.builder()
+                            .clusterName("sample")
+                            .contactNodes(List.of(contacts))
+                            .auth(AuthConfig.builder()
+                                    .cookie(Cookie.of("released"))
+                                    .revokers(List.of(KEY1))
+                                    .build()));
+        }
     }
 
-    @Test
-    void nodesMeetAgain() {
-        BarrelP2p n1 = start(N1);
-        BarrelP2p n2 = start(N2, contact(n1));
-        await().atMost(PATIENCE)
-                .until(() -> nodes.stream().allMatch(node -> node.roster().count(MemberStatus.ALIVE) == 2));
-        assertThat(pins(n1)).contains(N2 + " " + KEY2 + " SUCCESSION");
-        await().atMost(PATIENCE).until(() -> n2.revocations().isRevoked(N3));
+    /** The nodes wrote maps, reminders and the runs of a job in format 1 of the store, and stopped on 2026-12-26 at 05:34 UTC. */
+    @Nested
+    class OfE3651f1 {
 
-        start(N3, contact(n1));
-        await().atMost(PATIENCE)
-                .until(() -> events.stream()
-                        .anyMatch(event -> event instanceof AuthenticationFailed failed
-                                && failed.reason() == AuthFailure.REVOKED));
+        private static final Map<NodeId, String> KEYS = Map.of(
+                N1, "5817896000f3cf5919b10dc39d4818677a122195ef03153c48a2d5a5067dee97",
+                N2, "04cf654b0290305c48f65ce212fb5004f92f9ecfe1bd6ac82c157773d28bb607",
+                N3, "b20a52da65ab1c42439173574abef7eaf5d042251436dca7a85d439ac8dfff03");
+
+        /** Within the 7 days for which a job that no node has is kept. */
+        private static final Instant NEXT_DAY = Instant.parse("2026-12-27T00:00:00Z");
+
+        private static final Instant BOB_IS_DUE = Instant.parse("2036-06-15T12:30:00.250Z");
+
+        @BeforeEach
+        void unpack() throws IOException {
+            Release.V_E3651F1.unpackData(base);
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"n1@released", "n2@released", "n3@released"})
+        void eachDirectoryAloneHasEverything(String name) {
+            NodeId self = NodeId.of(name);
+            BarrelP2p node = start(self, new SkippingClock(NEXT_DAY));
+
+            assertThat(node.node().orElseThrow().fingerprint()).isEqualTo(KEYS.get(self));
+            assertThat(pins(node))
+                    .containsExactlyInAnyOrderElementsOf(KEYS.keySet().stream()
+                            .filter(peer -> !peer.equals(self))
+                            .map(peer -> peer + " " + KEYS.get(peer) + " TOFU")
+                            .toList());
+            await().atMost(PATIENCE).untilAsserted(() -> {
+                assertMaps(node);
+                assertRemindersAndJob(node);
+            });
+            assertThat(node.store().damaged()).isEmpty();
+            assertThat(node.store().problem()).isEmpty();
+        }
+
+        private static void assertMaps(BarrelP2p node) {
+            assertThat(node.maps().maps()).extracting(MapStatus::name).containsExactly("flags", "prices");
+            assertThat(node.maps().maps()).extracting(MapStatus::hidden).containsOnly(0);
+            assertThat(snapshot(node, "flags")).isEqualTo(Map.of("beta", "true", "größe", "groß ✓"));
+            assertThat(snapshot(node, "prices")).isEqualTo(Map.of("tea", "120", "empty", "", "offer", "99"));
+        }
+
+        private static void assertRemindersAndJob(BarrelP2p node) {
+            assertThat(node.reminders().topics()).containsExactlyInAnyOrder("renewals", "trial-ends");
+            assertThat(node.reminders().list("trial-ends"))
+                    .map(ReleasedDataTests::describe)
+                    .containsExactly(
+                            "ada 2036-01-01T00:00:00Z once 676f6c64 -", "bob " + BOB_IS_DUE + " once 00ff7f80 -");
+            assertThat(node.reminders().list("renewals"))
+                    .map(ReleasedDataTests::describe)
+                    .containsExactly(
+                            "lease 2036-02-14T00:00:00Z every:PT82800H 68616c6c 2026-12-26T05:34:47.061Z n3@released 1 ok");
+            assertThat(node.schedules().jobs()).singleElement().satisfies(job -> {
+                assertThat(job.name()).isEqualTo("report");
+                assertThat(job.recurrence()).isEqualTo("every:PT5S");
+                assertThat(job.lastRuns())
+                        .map(ReleasedDataTests::describeRun)
+                        .containsExactly(
+                                "2026-12-26T05:34:55Z n1@released 2 ok",
+                                "2026-12-26T05:34:55Z n1@released 1 java.lang.IllegalStateException: no paper",
+                                "2026-12-26T05:34:50Z n1@released 1 ok");
+            });
+        }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"n1", "n2", "n3"})
+        void tombstoneIsRead(String name) {
+            LyingRuntime runtime = new LyingRuntime();
+            runtime.clock = new SkippingClock(NEXT_DAY);
+            EntryStore store = runtime.store(base.resolve(name).resolve("data"));
+            try {
+                assertThat(store.load().entries().values().stream().flatMap(List::stream))
+                        .anyMatch(entry -> entry.isTombstone()
+                                && entry.key().toStringUtf8().equals("flags\0gone"));
+            } finally {
+                store.close();
+            }
+        }
+
+        @Test
+        void valueKeepsItsTimeToLive() {
+            SkippingClock clock = new SkippingClock(Instant.parse("2036-12-23T05:30:00Z"));
+            BarrelP2p node = start(N1, clock);
+            await().atMost(PATIENCE).until(() -> snapshot(node, "prices").containsKey("offer"));
+
+            node.stop();
+            clock.skip(Duration.ofMinutes(5));
+            node.start();
+
+            await().atMost(PATIENCE).until(() -> snapshot(node, "prices"), Map.of("tea", "120", "empty", "")::equals);
+        }
+
+        @Test
+        void reminderKeepsItsThreeAttempts() {
+            SkippingClock clock = new SkippingClock(BOB_IS_DUE.plus(Duration.ofHours(5)));
+            BarrelP2p node = start(N2, clock);
+            List<Integer> attempts = new CopyOnWriteArrayList<>();
+            node.reminders().handle("trial-ends", occurrence -> {
+                if (occurrence.scheduledFor().equals(BOB_IS_DUE)) {
+                    attempts.add(occurrence.attempt());
+                    throw new IllegalStateException("no mail server");
+                }
+            });
+
+            await().atMost(PATIENCE)
+                    .until(() -> node.reminders()
+                            .find("trial-ends", "bob")
+                            .filter(ReminderStatus::isFailed)
+                            .isPresent());
+            assertThat(attempts).containsExactly(1, 2, 3);
+        }
+
+        @Test
+        void reminderIsNotFiredMoreThanItsSixHoursLate() {
+            BarrelP2p node = start(N2, new SkippingClock(BOB_IS_DUE.plus(Duration.ofMinutes(361))));
+            List<Instant> fired = new CopyOnWriteArrayList<>();
+            node.reminders().handle("trial-ends", occurrence -> fired.add(occurrence.scheduledFor()));
+
+            await().atMost(PATIENCE)
+                    .until(() -> !fired.isEmpty()
+                            && node.reminders().status("trial-ends").waiting() == 0);
+            assertThat(fired).containsExactly(Instant.parse("2036-01-01T00:00:00Z"));
+        }
+
+        private BarrelP2p start(NodeId name, SkippingClock clock) {
+            LyingRuntime runtime = new LyingRuntime();
+            runtime.clock = clock;
+            return launch(
+                    name,
+                    runtime,
+                    BarrelP2pConfig.builder()
+                            .with(ClaimConfig.builder()
+                                    .arrivalTimeout(Duration.ofSeconds(1))
+                                    .build())
+                            .auth(AuthConfig.builder()
+                                    .cookie(Cookie.of("released"))
+                                    .build()));
+        }
     }
 
-    private BarrelP2p start(NodeId name, String... contacts) {
-        BarrelP2p node = BarrelP2p.create(BarrelP2pConfig.builder()
-                .nodeName(name)
-                .clusterName("sample")
-                .bindAddress("127.0.0.1")
-                .dataDir(base.resolve(name.name()).resolve("data"))
-                .contactNodes(List.of(contacts))
-                .auth(AuthConfig.builder()
-                        .cookie(Cookie.of("released"))
-                        .revokers(List.of(KEY1))
-                        .build())
-                .build());
+    private BarrelP2p launch(NodeId name, NodeRuntime runtime, BarrelP2pConfig.Builder config) {
+        BarrelP2p node = BarrelP2p.create(
+                config.nodeName(name)
+                        .bindAddress("127.0.0.1")
+                        .dataDir(base.resolve(name.name()).resolve("data"))
+                        .build(),
+                runtime);
         nodes.add(node);
         node.subscribe(events::add);
         node.start();
         return node;
+    }
+
+    private static Map<String, String> snapshot(BarrelP2p node, String map) {
+        return node.maps().map(map, MapFormat.TEXT, MapFormat.TEXT).snapshot();
+    }
+
+    private static String describe(ReminderStatus reminder) {
+        ByteBuffer payload = reminder.payload();
+        byte[] bytes = new byte[payload.remaining()];
+        payload.get(bytes);
+        return String.join(
+                " ",
+                reminder.name(),
+                reminder.next().map(Instant::toString).orElse("never"),
+                reminder.recurrence().orElse("once"),
+                HexFormat.of().formatHex(bytes),
+                reminder.lastRun().map(ReleasedDataTests::describeRun).orElse("-"));
+    }
+
+    private static String describeRun(JobRun run) {
+        return run.scheduledFor() + " " + run.node() + " " + run.attempt() + " "
+                + run.error().orElse("ok");
     }
 
     private static String contact(BarrelP2p node) {

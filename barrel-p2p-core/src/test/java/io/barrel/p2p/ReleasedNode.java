@@ -3,19 +3,14 @@ package io.barrel.p2p;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.GZIPInputStream;
 
-/** A node of the last release, in a process with its core and with today's dependencies. Used by one thread. */
+/** A node of a release, in a process with its core and with today's dependencies. Used by one thread. */
 final class ReleasedNode implements AutoCloseable {
-
-    private static final Path CORE = Path.of("../src/released/core.jar.gz");
 
     private final Process process;
     private final BufferedReader answers;
@@ -25,19 +20,13 @@ final class ReleasedNode implements AutoCloseable {
      *
      * @param directory where its data are, the core, and what it logs
      */
-    ReleasedNode(Path directory, String name, String contact) throws IOException {
-        this(directory, name, contact, ReleasedNodeMain.COOKIE);
+    ReleasedNode(Release release, Path directory, String name, String contact) throws IOException {
+        this(release, directory, name, contact, ReleasedNodeMain.COOKIE);
     }
 
     /** The same with another cookie. */
-    ReleasedNode(Path directory, String name, String contact, String cookie) throws IOException {
-        Files.createDirectories(directory);
-        Path core = directory.resolve("core.jar");
-        if (!Files.exists(core)) {
-            try (InputStream jar = new GZIPInputStream(Files.newInputStream(CORE))) {
-                Files.copy(jar, core);
-            }
-        }
+    ReleasedNode(Release release, Path directory, String name, String contact, String cookie) throws IOException {
+        Path core = release.unpackCore(directory);
         process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx96m",

@@ -16,6 +16,8 @@ import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.stream.StreamException;
+import io.barrel.p2p.stream.StreamFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,8 +37,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node of the last release and nodes of today in one cluster. */
+/** A node of a release and nodes of today in one cluster. */
 @Tag("long")
 class ReleasedNodeTests extends LocalNodesTest {
 
@@ -52,21 +56,29 @@ class ReleasedNodeTests extends LocalNodesTest {
     private final List<P2pEvent> events = new CopyOnWriteArrayList<>();
     private int messages;
 
-    @Test
-    void releasedNodeLivesWithNodesOfToday() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @EnumSource
+    void releasedNodeLivesWithNodesOfToday(Release release) throws IOException, InterruptedException {
         LocalNode a = startTalking("a");
         LocalNode b = startTalking("b", a.contact());
         Path directory = base.resolve("old");
-        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(release, directory, OLD.value(), a.contact())) {
             awaitTalking(old);
             assertThat(a.p2p.streams().open(OLD, "news"))
                     .failsWithin(PATIENCE)
                     .withThrowableThat()
-                    .withMessageContaining("runs a version without streams");
+                    .havingCause()
+                    .isInstanceOfSatisfying(
+                            StreamException.class,
+                            failure -> assertThat(failure.failure())
+                                    .isEqualTo(
+                                            release == Release.V_99BA390
+                                                    ? StreamFailure.UNSUPPORTED
+                                                    : StreamFailure.NO_HANDLER));
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
-        try (ReleasedNode again = new ReleasedNode(directory, OLD.value(), b.contact())) {
+        try (ReleasedNode again = new ReleasedNode(release, directory, OLD.value(), b.contact())) {
             awaitTalking(again);
             a.close();
             nodes.remove(a);
@@ -82,12 +94,11 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
     }
 
-    /** The released node knows one cookie at a time. */
-    /** It knows no runs of messages. */
+    /** Release 99ba390 knows no runs of messages. */
     @Test
     void releasedNodeGetsMessagesThatAreSentTogether() throws IOException {
         LocalNode a = startTalking("a");
-        try (ReleasedNode old = new ReleasedNode(base.resolve("old"), OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, base.resolve("old"), OLD.value(), a.contact())) {
             awaitTalking(old);
             List<String> said =
                     IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
@@ -99,6 +110,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         }
     }
 
+    /** Release 99ba390 knows one cookie at a time. */
     @Test
     void releasedNodeStaysAndComesBackWhileTheCookieChanges() throws IOException, InterruptedException {
         Cookie former = Cookie.of(ReleasedNodeMain.COOKIE);
@@ -110,7 +122,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         LocalNode a = startTalking("a");
         LocalNode b = startTalking("b", a.contact());
         Path directory = base.resolve("old");
-        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, directory, OLD.value(), a.contact())) {
             awaitTalking(old);
             for (LocalNode node : List.of(a, b)) {
                 stop(node);
@@ -120,8 +132,8 @@ class ReleasedNodeTests extends LocalNodesTest {
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
-        try (ReleasedNode again =
-                new ReleasedNode(directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
+        try (ReleasedNode again = new ReleasedNode(
+                Release.V_99BA390, directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
             awaitTalking(again);
             for (LocalNode node : List.copyOf(nodes)) {
                 stop(node);
@@ -138,8 +150,9 @@ class ReleasedNodeTests extends LocalNodesTest {
     }
 
     /** An upgrade that is taken back, and done again. */
-    @Test
-    void releasedNodeGoesOnWithADirectoryOfToday() throws IOException, InterruptedException {
+    @ParameterizedTest
+    @EnumSource
+    void releasedNodeGoesOnWithADirectoryOfToday(Release release) throws IOException, InterruptedException {
         NodeId thief = NodeId.of("thief@test");
         NodeId guest = NodeId.of("guest@test");
         PublicKey stolen = NodeIdentity.generate(new SecureRandom()).publicKey();
@@ -162,7 +175,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         stop(today);
         byte[] revocations = Files.readAllBytes(data.resolve("keys/revocations"));
 
-        try (ReleasedNode old = new ReleasedNode(directory, OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(release, directory, OLD.value(), a.contact())) {
             awaitTalking(old);
             assertThat(old.ask("key")).isEqualTo(key);
             assertThat(old.ask("pins")).isEqualTo(pins);
@@ -187,11 +200,11 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
     }
 
-    /** It does not know the message that asks for a move, but answers where packets come from. */
+    /** Release 99ba390 does not know the message that asks for a move, but answers where packets come from. */
     @Test
     void linkToAReleasedNodeMovesAndOneThatItOpenedStays() throws IOException {
         LocalNode a = startTalking("a");
-        try (ReleasedNode old = new ReleasedNode(base.resolve("old"), OLD.value(), a.contact())) {
+        try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, base.resolve("old"), OLD.value(), a.contact())) {
             awaitTalking(old);
             LocalNode b = startTalking("b", old.ask("contact"));
             awaitTalking(old);

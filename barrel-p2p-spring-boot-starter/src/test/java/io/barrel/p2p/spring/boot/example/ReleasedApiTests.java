@@ -13,7 +13,8 @@ import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.asm.AnnotationVisitor;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -22,16 +23,18 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 
 /**
- * What programs compiled against the last release have taken from it, and japicmp does not compare: values of constants, which the
+ * What programs compiled against a release have taken from it, and japicmp does not compare: values of constants, which the
  * compiler copies, and where an annotation may stand and which attributes it needs.
  */
 class ReleasedApiTests {
 
-    @Test
-    void constantsAndAnnotationsAreAsTheyWere() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"99ba390", "e3651f1"})
+    void constantsAndAnnotationsAreAsTheyWere(String release) throws IOException {
         Facts released = new Facts();
         Facts today = new Facts();
-        try (DirectoryStream<Path> jars = Files.newDirectoryStream(Page.PROJECT.resolve("src/released/api"), "*.jar")) {
+        Path api = Page.PROJECT.resolve("src/released/" + release + "/api");
+        try (DirectoryStream<Path> jars = Files.newDirectoryStream(api, "*.jar")) {
             for (Path file : jars) {
                 read(file, released, today);
             }
