@@ -46,6 +46,8 @@ import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.service.ServiceRegistryClient;
 import io.barrel.p2p.shard.Sharding;
 import io.barrel.p2p.store.StoreStatus;
+import io.barrel.p2p.store.Synchronization;
+import io.barrel.p2p.store.SynchronizationClient;
 import io.barrel.p2p.stream.StreamAcceptor;
 import io.barrel.p2p.stream.StreamConfig;
 import io.barrel.p2p.stream.Streams;
@@ -69,6 +71,9 @@ import org.slf4j.LoggerFactory;
  * parts, subscriptions and counts stay.
  */
 public final class BarrelP2p implements AutoCloseable {
+
+    /** Less than the 30 s that Kubernetes gives a pod to stop by default. */
+    private static final Duration HAND_OVER_TIMEOUT = Duration.ofSeconds(20);
 
     private final BarrelP2pConfig config;
     private final NodeRuntime runtime;
@@ -94,6 +99,7 @@ public final class BarrelP2p implements AutoCloseable {
     private final StreamAcceptor acceptor = new StreamAcceptor(this::running);
     private final Streams streams;
     private final StoreStatus store = new StoreStatus();
+    private final SynchronizationClient synchronization;
     private final Memory memory;
     private final MeterBinder metrics;
 
@@ -106,7 +112,9 @@ public final class BarrelP2p implements AutoCloseable {
     private BarrelP2p(BarrelP2pConfig config, NodeRuntime runtime) {
         this.config = config;
         this.runtime = runtime;
-        this.memory = Memory.ofHeap(MemoryConfig.of(config.parts()).heapPercent());
+        MemoryConfig shares = MemoryConfig.of(config.parts());
+        this.memory = Memory.ofHeap(shares.heapPercent(), shares.dataPercent());
+        this.synchronization = new SynchronizationClient(this::running, notRunning, runtime.clock());
         this.subscribers =
                 new Subscribers(config.gossip(), statistics.gossipDropped(), runtime.clock()::millis, memory.heard());
         this.membership = new MembershipClient<>(
@@ -158,6 +166,7 @@ public final class BarrelP2p implements AutoCloseable {
                 revocations::bindTo,
                 clients::bindTo,
                 store::bindTo,
+                synchronization::bindTo,
                 registry -> memory.bindTo(registry, () -> gossip.status().cachedBytes()),
                 registry -> SharedLimit.bindTo(
                         registry,
@@ -208,15 +217,28 @@ public final class BarrelP2p implements AutoCloseable {
         }
     }
 
+    /** As {@link #stop(Duration)}, with 20 s for the hand-over. */
+    public void stop() {
+        stop(HAND_OVER_TIMEOUT);
+    }
+
     /**
-     * Leaves the overlay if it has not left yet, closes every link and releases port and data directory. Blocks for two
-     * seconds at most. Does nothing if the node does not run.
+     * Leaves the overlay if it has not left yet, and takes no more writes. Then it hands its maps, reminders and jobs over
+     * to a member that stays, and logs a warning if that fails. Then it closes every link and releases port and data
+     * directory. Blocks for the hand-over, which takes milliseconds if a neighbour has the same entries, and two seconds
+     * at most. Does nothing if the node does not run.
+     *
+     * @param handOverTimeout how long the hand-over may take, at most a day; zero for none
+     * @throws IllegalArgumentException if the timeout is out of bounds
      */
-    public synchronized void stop() {
+    public synchronized void stop(Duration handOverTimeout) {
+        if (handOverTimeout.isNegative() || handOverTimeout.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("handOverTimeout must be from 0 to 1 day, not " + handOverTimeout);
+        }
         NodeEngine running = engine.orElse(null);
         if (running != null) {
             try {
-                running.stop();
+                running.stop(handOverTimeout);
             } finally {
                 notRunning.stopped();
                 clients.ended();
@@ -229,12 +251,12 @@ public final class BarrelP2p implements AutoCloseable {
     /** Stops and starts the node, unless it was stopped since that start. What it could not stop for want of memory is let go. */
     private synchronized void restart(int start) {
         if (engine.isPresent() && start == starts) {
-            new Ending().step(this::stop);
+            new Ending().step(() -> stop(Duration.ZERO));
             try {
                 start();
             } catch (RuntimeException | Error e) {
                 // It may run already, but without some of what the application has registered.
-                new Ending().step(this::stop);
+                new Ending().step(() -> stop(Duration.ZERO));
                 throw e;
             }
         }
@@ -304,6 +326,11 @@ public final class BarrelP2p implements AutoCloseable {
     /** Whether this node can write jobs, reminders and maps to its disk. The same object over restarts. */
     public StoreStatus store() {
         return store;
+    }
+
+    /** Whether this node has the maps, reminders and jobs of its cluster. The same object over restarts. */
+    public Synchronization synchronization() {
+        return synchronization;
     }
 
     /** Evictions from the caches of all nodes. The same object over restarts; caches stay. */

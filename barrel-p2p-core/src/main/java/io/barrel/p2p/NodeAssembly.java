@@ -3,7 +3,6 @@ package io.barrel.p2p;
 import io.barrel.p2p.access.RevocationFile;
 import io.barrel.p2p.address.LocalAddresses;
 import io.barrel.p2p.address.OwnAddress;
-import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.delivery.EventDispatcher;
@@ -37,7 +36,6 @@ import io.barrel.p2p.security.FileTrustStore;
 import io.barrel.p2p.security.Handshakes;
 import io.barrel.p2p.security.NodeKeys;
 import io.barrel.p2p.security.PublicKey;
-import io.barrel.p2p.security.TrustStore;
 import io.barrel.p2p.store.EntryStore;
 import io.barrel.p2p.store.StoreParts;
 import io.barrel.p2p.store.StoreStatus;
@@ -55,7 +53,6 @@ import io.barrel.p2p.wire.PeerAddress;
 import io.barrel.p2p.wire.Session;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -205,7 +202,7 @@ final class NodeAssembly {
                 trust,
                 revocations,
                 random);
-        NodeSettings settings = settings(self, incarnation, trust);
+        NodeSettings settings = settings(self, incarnation);
         UserThreads threads = new UserThreads(runtime, config.threads(), settings, outOfMemory);
         EventDispatcher events = new EventDispatcher(threads.events, listeners, statistics.eventsDropped());
         NodeEngine engine = new NodeEngine(new NodeParts(
@@ -271,20 +268,7 @@ final class NodeAssembly {
                 address.isDoubted());
     }
 
-    /** Options of parts. A node that has never met another, and looks for none, does not wait for others before it leads something. */
-    private List<PartConfig> parts(TrustStore trust) {
-        List<PartConfig> parts = new ArrayList<>(config.parts());
-        boolean alone = config.contactNodes().isEmpty()
-                && config.discovery().isEmpty()
-                && trust.pins().isEmpty();
-        if (alone) {
-            parts.removeIf(ClaimConfig.class::isInstance);
-            parts.add(ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build());
-        }
-        return parts;
-    }
-
-    private NodeSettings settings(Peer self, long incarnation, TrustStore trust) {
+    private NodeSettings settings(Peer self, long incarnation) {
         long idle = config.link().idleTimeout().toMillis();
         return new NodeSettings(
                 self,
@@ -303,7 +287,7 @@ final class NodeAssembly {
                 Math.min(
                         config.auth().timestampWindow().toMillis(),
                         config.replica().maxClockSkew().toMillis()),
-                parts(trust),
+                config.parts(),
                 Version.current());
     }
 

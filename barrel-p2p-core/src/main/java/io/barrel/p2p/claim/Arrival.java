@@ -34,6 +34,9 @@ final class Arrival {
 
     private boolean arrived;
 
+    /** Whether there is no contact, and this node has never met another. */
+    private boolean alone;
+
     /**
      * Creates the state of a node that has not started. Without neighbours, the node counts as arrived after the
      * timeout.
@@ -43,6 +46,7 @@ final class Arrival {
     }
 
     void neighbourUp(long compared, long now) {
+        alone = false;
         if (neighbours++ == 0) {
             linkedSince = now;
         }
@@ -64,6 +68,11 @@ final class Arrival {
      */
     long linkedSince() {
         return linkedSince;
+    }
+
+    /** There is no contact, and this node has never met another: there is nobody to wait for. */
+    void nobodyToAsk() {
+        alone = true;
     }
 
     /** A member came, went, or is suspected. */
@@ -104,7 +113,7 @@ final class Arrival {
         long waited = now - startedAt;
         boolean calm = now - changedAt >= CALM_MILLIS || waited >= timeoutMillis;
         arrived = (compared > comparedBefore && calm)
-                || (neighbours == 0 && waited >= timeoutMillis)
+                || (neighbours == 0 && (alone || waited >= timeoutMillis))
                 || waited >= PATIENCE * timeoutMillis;
         return arrived;
     }

@@ -24,7 +24,8 @@ public final class ClaimConfig implements PartConfig {
         return new Builder();
     }
 
-    /** How long a node that finds no other node waits before it leads or owns something; 0 to 10 min. */
+    /** How long a node that finds no other node waits before it leads or owns something, and before it relies on
+     * its own maps and reminders; 0 to 10 min. */
     public Duration arrivalTimeout() {
         return arrivalTimeout;
     }

@@ -13,6 +13,7 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
@@ -263,6 +264,10 @@ public final class ClaimReplica extends OwnedPart {
                     participation.setBack();
                     changed.add(name);
                 });
+            }
+        } else if (input instanceof SyncInput.ContactsTried tried) {
+            if (tried.nobodyToAsk() && tried.neverMet()) {
+                arrival.nobodyToAsk();
             }
         } else if (input instanceof PartInput.Woken) {
             wakeAt = Long.MAX_VALUE;

@@ -135,7 +135,7 @@ public final class HybridClock {
     }
 
     /** The first stamp of a millisecond. */
-    static long stamp(long millis) {
+    public static long stamp(long millis) {
         return Math.max(0, Math.min(millis, MAX_MILLIS)) << COUNTER_BITS;
     }
 

@@ -37,6 +37,7 @@ public final class OverlayContacts {
     private final HyParView membership;
     private final Roster roster;
     private final Consumer<MembershipInput> feed;
+    private final Consumer<Boolean> exhausted;
     private final JoinReport report;
     private int known = -1;
     /** The results of the contacts that are being tried now, and of those tried before. */
@@ -51,6 +52,7 @@ public final class OverlayContacts {
      * @param source where contacts come from
      * @param membership only read here
      * @param feed passes inputs to membership, on the loop
+     * @param exhausted is told when all contacts were tried in vain, and whether there was none at all
      */
     public OverlayContacts(
             NodeId self,
@@ -59,7 +61,9 @@ public final class OverlayContacts {
             ContactFinder finder,
             HyParView membership,
             Roster roster,
-            Consumer<MembershipInput> feed) {
+            Consumer<MembershipInput> feed,
+            Consumer<Boolean> exhausted) {
+        this.exhausted = exhausted;
         this.self = self;
         this.source = source;
         this.finder = finder;
@@ -145,6 +149,7 @@ public final class OverlayContacts {
                 known = tried.known();
                 tried(tried);
                 feed.accept(new MembershipInput.NoContact());
+                exhausted.accept(tried.isEmpty());
             }
         });
     }
@@ -180,6 +185,7 @@ public final class OverlayContacts {
                 log.atDebug()
                         .addKeyValue("node", self)
                         .log("No contact that was not met before, of {} to try", attempts.known());
+                exhausted.accept(false);
             }
         });
     }

@@ -88,6 +88,17 @@ public final class DiscoveryChain {
         return failed;
     }
 
+    /**
+     * Whether a look-up without contacts and failures proves that there is nobody. Lists and directories can tell. DNS
+     * may list only nodes that are ready, and of other backends nothing is known.
+     */
+    public boolean isConclusive() {
+        return backends.stream()
+                .map(Turns::backend)
+                .allMatch(backend -> backend instanceof FileDiscovery
+                        || (backend instanceof StaticDiscovery list && !list.hasDnsNames()));
+    }
+
     private void overflow() {
         if (!overflowed) {
             overflowed = true;

@@ -35,7 +35,7 @@ public final class StaticDiscovery extends GradualDiscovery {
     private final int defaultPort;
     private final ContactResolver resolver;
     private Set<String> warned = Set.of();
-    private List<ContactSpec> names = List.of();
+    private volatile List<ContactSpec> names = List.of();
 
     /** A backend for those contacts. */
     public StaticDiscovery(List<? extends ContactSpec> contacts) {
@@ -88,6 +88,11 @@ public final class StaticDiscovery extends GradualDiscovery {
     @Override
     void resolve(Consumer<Contact> found) throws IOException {
         resolver.resolve(names, found);
+    }
+
+    /** Whether the last look-up had to ask DNS for contacts. */
+    boolean hasDnsNames() {
+        return !names.isEmpty();
     }
 
     private List<ContactSpec> specs() throws IOException {

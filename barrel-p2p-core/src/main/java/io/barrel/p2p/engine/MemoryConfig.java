@@ -6,7 +6,7 @@ import io.barrel.p2p.replica.PartConfig;
 import java.util.List;
 
 /**
- * How much of the JVM's heap messages and broadcasts may take together while they wait, are handled or are kept. Immutable; made by
+ * How much of the JVM's heap messages and broadcasts may take together while they wait, are handled or are kept, and how much maps and reminders may. Immutable; made by
  * {@link #builder()}.
  */
 public final class MemoryConfig implements PartConfig {
@@ -15,9 +15,11 @@ public final class MemoryConfig implements PartConfig {
     public static final MemoryConfig DEFAULT = builder().build();
 
     private final int heapPercent;
+    private final int dataPercent;
 
     private MemoryConfig(Builder from) {
         this.heapPercent = from.heapPercent;
+        this.dataPercent = from.dataPercent;
     }
 
     /** The one among the options of parts; the defaults if there is none. */
@@ -39,12 +41,28 @@ public final class MemoryConfig implements PartConfig {
         return heapPercent;
     }
 
+    /**
+     * The share of the largest heap for the values of maps and reminders, in percent. Beyond it this node refuses writes,
+     * and a quarter beyond it the entries of other nodes. Tombstones may take half as much in addition.
+     */
+    public int dataPercent() {
+        return dataPercent;
+    }
+
     /** Makes a {@link MemoryConfig}. For one thread. */
     public static final class Builder {
 
         private int heapPercent = Memory.DEFAULT_PERCENT;
 
+        private int dataPercent = Memory.DEFAULT_DATA_PERCENT;
+
         private Builder() {}
+
+        /** Sets {@link MemoryConfig#dataPercent}, 5 to 80; 40 if not set. */
+        public Builder dataPercent(int dataPercent) {
+            this.dataPercent = dataPercent;
+            return this;
+        }
 
         /** Sets {@link MemoryConfig#heapPercent}, 5 to 90; 60 if not set. */
         public Builder heapPercent(int heapPercent) {
@@ -59,6 +77,7 @@ public final class MemoryConfig implements PartConfig {
          */
         public MemoryConfig build() {
             Check.range("memory.heap-percent", heapPercent, 5, 90);
+            Check.range("memory.data-percent", dataPercent, 5, 80);
             return new MemoryConfig(this);
         }
     }

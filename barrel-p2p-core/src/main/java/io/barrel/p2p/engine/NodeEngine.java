@@ -28,6 +28,7 @@ import io.barrel.p2p.path.PeerPath;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
@@ -36,6 +37,7 @@ import io.barrel.p2p.security.Authenticator;
 import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.TrustStore;
 import io.barrel.p2p.service.ServicePort;
+import io.barrel.p2p.store.DurableParts;
 import io.barrel.p2p.store.StoreWriter;
 import io.barrel.p2p.stream.StreamLine;
 import io.barrel.p2p.stream.StreamPort;
@@ -94,6 +96,7 @@ public final class NodeEngine
     private final LinkPaths paths;
     private final LinkMigrations migrations;
     private final StoreWriter store;
+    private final SyncDriver sync;
 
     /** Creates a node from its parts, without starting it. */
     public NodeEngine(NodeParts parts) {
@@ -111,6 +114,7 @@ public final class NodeEngine
                 requests,
                 this::feed,
                 parts.messaging().memory().changes().most());
+        this.sync = new SyncDriver(parts.self().node(), loop, requests, store, this::feed, () -> DurableParts.of(this));
         this.revoking = new Revoking(
                 parts.revocations(),
                 parts.revocationFile(),
@@ -137,6 +141,8 @@ public final class NodeEngine
                         this::heard,
                         parts.notices(),
                         store::keep,
+                        sync::carryOut,
+                        parts.discovery()::isConclusive,
                         parts.broadcasts(),
                         parts.messaging(),
                         parts.revocations(),
@@ -303,6 +309,11 @@ public final class NodeEngine
         return store.stored(part);
     }
 
+    @Override
+    public CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
+        return sync.awaitSynchronized(timeoutMillis);
+    }
+
     private void feed(NodeInput input) {
         overlay.feed(input);
     }
@@ -407,13 +418,20 @@ public final class NodeEngine
         upkeep.clockSet();
     }
 
-    /** Leaves and closes everything. Blocks for at most about two seconds. */
-    public void stop() {
+    /**
+     * Leaves, hands the durable parts over, and closes everything. Blocks for the hand-over and about two seconds at most.
+     *
+     * @param handOverTimeout how long the hand-over may take; zero for none
+     */
+    public void stop(Duration handOverTimeout) {
         ending.step(() -> {
             if (!participation.hasLeft()) {
                 await(leave());
             }
         });
+        if (!handOverTimeout.isZero()) {
+            ending.step(() -> handOver(handOverTimeout));
+        }
         ending.step(upkeep::stop);
         ending.step(this::endRequests);
         ending.step(() -> parts.transport().close(CloseReason.SHUTDOWN, GRACE));
@@ -427,6 +445,26 @@ public final class NodeEngine
         ending.end();
         NodeId self = parts.self().node();
         log.atInfo().addKeyValue("node", self).log("{} stopped", self);
+    }
+
+    private void handOver(Duration timeout) {
+        try {
+            runtime.await(sync.handOver(timeout.toMillis(), overlay.commands()::finish), timeout.plusMillis(GRACE));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            warnOfHandOver(e);
+        } catch (ExecutionException | TimeoutException e) {
+            warnOfHandOver(e);
+        }
+    }
+
+    private void warnOfHandOver(Exception cause) {
+        DurableParts held = DurableParts.of(this);
+        if (held.sum(SyncView::entries) > 0) {
+            log.atWarn()
+                    .addKeyValue("node", parts.self().node())
+                    .log("Stopping before the hand-over of {} has ended ({})", held.counts(), cause.toString());
+        }
     }
 
     private void endRequests() {

@@ -106,7 +106,8 @@ final class Overlay implements TransportListener, LinkTable.Owner {
                         node -> links.link(node).map(LinkView::peer)),
                 machine.membership(),
                 machine.roster().view(),
-                this::feed);
+                this::feed,
+                this::contactsTried);
         this.timers = new NodeTimers(loop, this::fired);
         this.probes = new Probes(
                 links, loop, watched::contains, (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
@@ -382,11 +383,13 @@ final class Overlay implements TransportListener, LinkTable.Owner {
             parts.notices().accept(notify.notice());
         } else if (output instanceof NodeOutput.Keep keep) {
             parts.kept().accept(keep);
+        } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
+            parts.sync().accept(output);
         } else if (output instanceof NodeOutput.Parted) {
             farewells.heard();
         } else if (output instanceof NodeOutput.SeekContact) {
             contacts.seek();
-        } else if (output instanceof NodeOutput.SeekStranger) {
+        } else if (output instanceof NodeOutput.SeekStranger || output instanceof NodeOutput.TryContacts) {
             contacts.seekStranger();
         } else if (output instanceof NodeOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
@@ -411,6 +414,12 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         } else {
             orders.carryOut(output);
         }
+    }
+
+    private void contactsTried(boolean none) {
+        boolean nobodyToAsk = none && parts.conclusive().getAsBoolean();
+        feed(new NodeInput.ContactsTried(
+                nobodyToAsk, nobodyToAsk && parts.trust().pins().isEmpty()));
     }
 
     private void fired(NodeTimer timer) {

@@ -19,6 +19,7 @@ import io.barrel.p2p.wire.Peer;
 import java.time.Clock;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -41,6 +42,8 @@ import java.util.random.RandomGenerator;
  * @param events takes events, in order, without blocking
  * @param notices takes what replicated parts tell their clients, in order, without blocking
  * @param kept takes what is to be on disk of replicated parts; must not block
+ * @param sync takes what concerns the synchronization and the hand-over of durable parts; must not block
+ * @param conclusive whether the last look-up of contacts came from sources that can tell that there is nobody
  * @param broadcasts takes broadcasts for the application, in order, without blocking
  * @param messaging the parts of messaging
  * @param revocations the barred names and keys, to which new ones are added
@@ -65,6 +68,8 @@ record OverlayParts(
         Consumer<NodeEvent> events,
         Consumer<PartNotice> notices,
         Consumer<NodeOutput.Keep> kept,
+        Consumer<NodeOutput> sync,
+        BooleanSupplier conclusive,
         BiConsumer<MessageId, Broadcast> broadcasts,
         MessagingParts messaging,
         RevocationBook revocations,

@@ -62,4 +62,12 @@ public final class NotRunning {
             cannotUnheard(what);
         }
     }
+
+    /** Logs once that something was looked up and not found before the first synchronization, which proves nothing. */
+    public void notSynchronized(String what) {
+        warn(
+                what,
+                "this node is not synchronized yet, so other nodes may have it. Do that later: in a Spring application in"
+                        + " an ApplicationRunner, elsewhere after BarrelP2p.synchronization().whenSynchronized()");
+    }
 }

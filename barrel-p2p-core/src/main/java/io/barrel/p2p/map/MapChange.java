@@ -2,12 +2,23 @@ package io.barrel.p2p.map;
 
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.Command;
+import org.jspecify.annotations.Nullable;
 
 /** A write of this node to a map. */
 sealed interface MapChange extends Command {
 
     /** The name of the map. */
     String map();
+
+    /** The key; null for all keys. */
+    default @Nullable ByteString key() {
+        return null;
+    }
+
+    /** The value; null for a removal. */
+    default @Nullable ByteString value() {
+        return null;
+    }
 
     /**
      * Sets the value of a key.

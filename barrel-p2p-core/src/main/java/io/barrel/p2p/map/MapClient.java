@@ -2,12 +2,14 @@ package io.barrel.p2p.map;
 
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.replica.PendingWrites;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +39,16 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public Optional<V> get(K key) {
-        return node.view(name).flatMap(view -> read(view, write(key, keys, "key", 1, ReplicatedMaps.MAX_KEY)));
+        return node.view(name).flatMap(view -> get(view, write(key, keys, "key", 1, ReplicatedMaps.MAX_KEY)));
+    }
+
+    private Optional<V> get(MapsView view, ByteString key) {
+        PendingWrites.Write<ByteString> own = node.pending().get(name, key);
+        ByteString value = own == null ? view.get(name, key) : own.value();
+        if (own == null && value == null) {
+            node.missed(name);
+        }
+        return value == null ? Optional.empty() : read(value, values, "value");
     }
 
     /** Whether the node runs, and has values. */
@@ -130,18 +141,32 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public int size() {
-        return node.view(name).map(view -> view.size(name)).orElse(0);
+        PendingWrites.Snapshot<ByteString, ByteString> own = node.pending().snapshot(name);
+        return node.view(name)
+                .map(view -> own == null ? view.size(name) : view.size(name, own))
+                .orElse(0);
     }
 
     @Override
     public Map<K, V> snapshot() {
         Map<K, V> all = new HashMap<>();
-        node.view(name).ifPresent(view -> {
+        PendingWrites.Snapshot<ByteString, ByteString> own = node.pending().snapshot(name);
+        Map<ByteString, PendingWrites.Write<ByteString>> written = own == null ? Map.of() : own.writes();
+        node.view(name).filter(view -> own == null || !own.clear()).ifPresent(view -> {
             for (ByteString key : view.keys(name)) {
-                read(view, key).ifPresent(value -> readKey(key).ifPresent(read -> all.put(read, value)));
+                if (!written.containsKey(key)) {
+                    add(all, key, view.get(name, key));
+                }
             }
         });
+        written.forEach((key, write) -> add(all, key, write.value()));
         return all;
+    }
+
+    private void add(Map<K, V> all, ByteString key, @Nullable ByteString bytes) {
+        if (bytes != null) {
+            read(bytes, values, "value").ifPresent(value -> readKey(key).ifPresent(read -> all.put(read, value)));
+        }
     }
 
     @Override

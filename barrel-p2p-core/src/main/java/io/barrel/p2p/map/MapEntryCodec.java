@@ -1,9 +1,10 @@
 package io.barrel.p2p.map;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.CodedInputStream;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.MapProto;
+import java.io.IOException;
 import java.util.Optional;
 
 /** Keys and values of the replica. A key is {@code map 0 key}. Stateless; any thread. */
@@ -23,15 +24,21 @@ final class MapEntryCodec {
      * @throws MalformedInputException if it is none
      */
     static MapKey key(ByteString bytes) {
-        int end = 0;
-        while (end < bytes.size() && bytes.byteAt(end) != 0) {
-            end++;
-        }
+        int end = endOfName(bytes);
         ByteString name = bytes.substring(0, end);
         if (end == 0 || end == bytes.size() || !name.isValidUtf8()) {
             throw new MalformedInputException("the key must be the name of a map, 0 and a key");
         }
         return new MapKey(name.toStringUtf8(), bytes.substring(end + 1));
+    }
+
+    /** The index of the separator in a key; its length if it has none. */
+    static int endOfName(ByteString key) {
+        int end = 0;
+        while (end < key.size() && key.byteAt(end) != 0) {
+            end++;
+        }
+        return end;
     }
 
     static ByteString encode(MapValue value) {
@@ -48,8 +55,11 @@ final class MapEntryCodec {
     static Optional<MapValue> value(ByteString bytes) {
         MapProto.MapValue value;
         try {
-            value = MapProto.MapValue.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException e) {
+            CodedInputStream input = bytes.newCodedInput();
+            // The value stays in the bytes of its entry: a copy would take as much heap again.
+            input.enableAliasing(true);
+            value = MapProto.MapValue.parseFrom(input);
+        } catch (IOException e) {
             return Optional.empty();
         }
         boolean understood = value.getExpiresAt() >= 0 && value.getForgottenFrom() >= 0 && value.getLife() >= 0;

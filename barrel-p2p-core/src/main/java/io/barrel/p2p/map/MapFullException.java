@@ -1,8 +1,9 @@
 package io.barrel.p2p.map;
 
 /**
- * A new key was not written, because its map, or all maps together, have the maximum number of keys. Keys that have a
- * value can still be written.
+ * A value was not written, because its map, or all maps together, have the maximum number of keys, or because maps and
+ * reminders take their share of the heap. Removals, and values that are no larger than those they replace, are still
+ * accepted.
  */
 public final class MapFullException extends RuntimeException {
 

@@ -18,18 +18,20 @@ final class MapRules implements LwwRules {
 
     private final Lives lives;
     private final LongSupplier wallMillis;
-    private final long retentionMillis;
+    private final MapsView view;
+    private final long activeMillis;
     private final Map<String, ByteString> cleared = new HashMap<>();
 
     /**
      * Creates the rules for empty maps.
      *
-     * @param retentionMillis how long entries that hide an older value are kept, for nodes that were away
+     * @param activeMillis how long a value that has ended with its writer is kept before it is archived
      */
-    MapRules(Lives lives, LongSupplier wallMillis, long retentionMillis) {
+    MapRules(Lives lives, LongSupplier wallMillis, MapsView view, long activeMillis) {
         this.lives = lives;
         this.wallMillis = wallMillis;
-        this.retentionMillis = retentionMillis;
+        this.view = view;
+        this.activeMillis = activeMillis;
     }
 
     /** Whether a version is before another. */
@@ -58,30 +60,6 @@ final class MapRules implements LwwRules {
         }
     }
 
-    @Override
-    public boolean isKept(ReplicaEntry entry) {
-        return true;
-    }
-
-    /**
-     * Whether it has no value, and may have replaced one that would otherwise still be there. For a value that has
-     * expired, {@link MapsReplica} decided that when it was written.
-     */
-    @Override
-    public boolean isRemoval(ReplicaEntry entry) {
-        ByteString bytes = entry.value();
-        return bytes != null
-                && MapEntryCodec.value(bytes)
-                        .filter(value -> isRemoval(value) || isLifeOver(value, entry))
-                        .isPresent();
-    }
-
-    private boolean isRemoval(MapValue value) {
-        return value.expiresAt() != 0
-                && value.expiresAt() <= wallMillis.getAsLong()
-                && value.forgottenFrom() - value.expiresAt() >= retentionMillis;
-    }
-
     private boolean isLifeOver(MapValue value, ReplicaEntry entry) {
         return value.life() != 0 && lives.isOver(LwwMap.writer(entry), value.life());
     }
@@ -94,23 +72,45 @@ final class MapRules implements LwwRules {
 
     @Override
     public boolean isOver(ReplicaEntry entry) {
-        MapKey key = MapEntryCodec.key(entry.key());
-        if (!key.isAll() && isCleared(key.map(), entry.version())) {
-            return true;
+        if (cleared.isEmpty()) {
+            return false;
         }
+        MapKey key = MapEntryCodec.key(entry.key());
+        return !key.isAll() && isCleared(key.map(), entry.version());
+    }
+
+    @Override
+    public boolean hasEnded(ReplicaEntry entry) {
         ByteString bytes = entry.value();
         return bytes != null
                 && MapEntryCodec.value(bytes)
-                        .filter(value -> isOver(value, entry))
+                        .filter(value -> hasEnded(value, entry))
                         .isPresent();
     }
 
-    private boolean isOver(MapValue value, ReplicaEntry entry) {
+    private boolean hasEnded(MapValue value, ReplicaEntry entry) {
         long now = wallMillis.getAsLong();
         if (value.forgottenFrom() != 0 && now > value.forgottenFrom()) {
             return true;
         }
         long writtenAt = HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0));
-        return now - writtenAt > retentionMillis && isLifeOver(value, entry);
+        return now - writtenAt > activeMillis && isLifeOver(value, entry);
+    }
+
+    @Override
+    public @Nullable ByteString clearKey(ReplicaEntry entry) {
+        int end = MapEntryCodec.endOfName(entry.key());
+        return end + 1 < entry.key().size() ? entry.key().substring(0, end + 1) : null;
+    }
+
+    @Override
+    public boolean isClear(ReplicaEntry tombstone) {
+        ByteString key = tombstone.key();
+        return MapEntryCodec.endOfName(key) == key.size() - 1;
+    }
+
+    @Override
+    public boolean clearsAny(ReplicaEntry clear) {
+        return view.hasOlder(MapEntryCodec.key(clear.key()).map(), clear.version());
     }
 }

@@ -7,6 +7,7 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.PartPort;
+import io.barrel.p2p.replica.PendingWrites;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
 import java.util.List;
@@ -37,6 +38,7 @@ public final class MapsClient implements ReplicatedMaps {
     private final NotRunning notRunning;
     private final List<Listening<?, ?>> listeners = new CopyOnWriteArrayList<>();
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+    private final PendingWrites<ByteString, ByteString> pending = new PendingWrites<>();
     private final MapMeters meters = new MapMeters(this::maps);
 
     /** What the node knew of maps when it ran last. */
@@ -85,6 +87,20 @@ public final class MapsClient implements ReplicatedMaps {
         return view;
     }
 
+    /** The writes of each thread that are under way. */
+    PendingWrites<ByteString, ByteString> pending() {
+        return pending;
+    }
+
+    /** A key has no value here. Logs it once if the node cannot know yet whether it has one elsewhere. */
+    void missed(String map) {
+        PartPort node = running.get().orElse(null);
+        if (node != null
+                && !node.part(MapsReplica.NAME, MapsReplica.class).sync().hasBeenSynchronized()) {
+            notRunning.notSynchronized("tell whether the map " + map + " lacks a key");
+        }
+    }
+
     /** Whether it was not logged yet that entries of this map cannot be read. */
     boolean isNews(String map) {
         return unreadable.size() < MOST_LINES && unreadable.add(map);
@@ -96,16 +112,18 @@ public final class MapsClient implements ReplicatedMaps {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(notRunning.cannotUnheard("write to the map " + change.map())));
         }
-        return node.tell(change).thenCompose(answer -> {
-            if (answer.outcome() == Answer.Outcome.FULL) {
-                meters.refused();
-                throw new MapFullException("Cannot write to the map " + change.map() + ": " + answer.detail());
-            }
-            if (answer.outcome() != Answer.Outcome.DONE) {
-                throw new IllegalStateException("Cannot write to the map " + change.map() + ": " + answer.detail());
-            }
-            return node.stored(MapsReplica.NAME);
-        });
+        return pending.add(change.map(), change.key(), change.value(), node.tell(change))
+                .thenCompose(answer -> {
+                    if (answer.outcome() == Answer.Outcome.FULL) {
+                        meters.refused();
+                        throw new MapFullException("Cannot write to the map " + change.map() + ": " + answer.detail());
+                    }
+                    if (answer.outcome() != Answer.Outcome.DONE) {
+                        throw new IllegalStateException(
+                                "Cannot write to the map " + change.map() + ": " + answer.detail());
+                    }
+                    return node.stored(MapsReplica.NAME);
+                });
     }
 
     <K, V> Subscription listen(MapClient<K, V> map, MapListener<K, V> listener) {
@@ -121,6 +139,7 @@ public final class MapsClient implements ReplicatedMaps {
     /** The node has started. */
     @SuppressWarnings("FutureReturnValueIgnored") // if it fails, nobody waits for it
     public void started() {
+        pending.clear();
         running.get().ifPresent(node -> {
             MapsView now = view(node);
             MapsView before = latest;

@@ -6,6 +6,7 @@ import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.Lives;
 import io.barrel.p2p.replica.LwwMap;
 import io.barrel.p2p.replica.LwwPart;
@@ -15,6 +16,9 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
+import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.replica.SyncPorts;
+import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * The entries of all maps of the application, as one node has them (docs/protocol.md, Maps). {@link #view} may be
  * called by any thread, everything else only on the loop.
  */
-public final class MapsReplica extends LwwPart {
+public final class MapsReplica extends LwwPart implements DurablePart {
 
     /** Its name as a part of a node. */
     public static final String NAME = "barrel_p2p:maps";
@@ -40,53 +44,53 @@ public final class MapsReplica extends LwwPart {
     private static final long LONGEST_WAIT_MILLIS = 60_000;
 
     private final PartPorts ports;
-    private final long retentionMillis;
+    private final long activeMillis;
     private final Consumer<PartOutput> outputs;
     private final Bundle bundle;
     private final Lives lives;
     private final MapRules rules;
-    private final MapsView view = new MapsView();
+    private final MapsView view;
     private final Agenda<ByteString> expiries = new Agenda<>(ByteString.unsignedLexicographicalComparator());
     private final Map<NodeId, Set<ByteString>> whileHere = new HashMap<>();
     private final Map<String, Set<ByteString>> changed = new LinkedHashMap<>();
     private long wakeAt = Long.MAX_VALUE;
 
     /** Creates it without entries. */
-    public MapsReplica(ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs) {
-        this(config, ports, outputs, new Bundle(outputs), new Lives(ports));
+    public MapsReplica(ReplicaConfig config, PartPorts ports, SyncPorts sync, Consumer<PartOutput> outputs) {
+        this(config, ports, sync, outputs, Parts.of(config, ports, outputs));
+    }
+
+    /** What both this class and its superclass need. */
+    private record Parts(Bundle bundle, Lives lives, MapsView view, MapRules rules) {
+
+        static Parts of(ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs) {
+            Lives lives = new Lives(ports);
+            MapsView view = new MapsView();
+            MapRules rules = new MapRules(lives, ports.wallMillis(), view, ReplicaPolicy.activeMillis(config));
+            return new Parts(new Bundle(outputs), lives, view, rules);
+        }
     }
 
     private MapsReplica(
-            ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs, Bundle bundle, Lives lives) {
-        this(
-                config,
-                ports,
-                outputs,
-                bundle,
-                lives,
-                new MapRules(
-                        lives, ports.wallMillis(), config.tombstoneRetention().toMillis()));
-    }
-
-    private MapsReplica(
-            ReplicaConfig config,
-            PartPorts ports,
-            Consumer<PartOutput> outputs,
-            Bundle bundle,
-            Lives lives,
-            MapRules rules) {
-        super(NAME, config, ports.self(), ports.clock(), ports.random(), bundle, rules);
+            ReplicaConfig config, PartPorts ports, SyncPorts sync, Consumer<PartOutput> outputs, Parts parts) {
+        super(NAME, config, ports, sync, parts.rules(), parts.bundle());
         this.ports = ports;
-        this.retentionMillis = config.tombstoneRetention().toMillis();
+        this.activeMillis = ReplicaPolicy.activeMillis(config);
+        this.view = parts.view();
         this.outputs = outputs;
-        this.bundle = bundle;
-        this.lives = lives;
-        this.rules = rules;
+        this.bundle = parts.bundle();
+        this.lives = parts.lives();
+        this.rules = parts.rules();
     }
 
     @Override
     public String capability() {
         return ClaimReplica.CAPABILITY;
+    }
+
+    @Override
+    public SyncView sync() {
+        return map().replica().sync();
     }
 
     /** The values that applications read. Any thread. */
@@ -100,7 +104,7 @@ public final class MapsReplica extends LwwPart {
             return put(put, now);
         }
         if (command instanceof MapChange.Remove remove) {
-            return write(MapEntryCodec.encode(new MapKey(remove.map(), remove.key())), null, now);
+            return writeTombstone(MapEntryCodec.encode(new MapKey(remove.map(), remove.key())), now);
         }
         if (command instanceof MapChange.Clear clear) {
             return writeTombstone(MapEntryCodec.encode(new MapKey(clear.map(), ByteString.EMPTY)), now);
@@ -116,9 +120,8 @@ public final class MapsReplica extends LwwPart {
         }
         ByteString key = MapEntryCodec.encode(new MapKey(put.map(), put.key()));
         ReplicaEntry before = map().replica().get(key);
-        if (before == null && map().replica().size() >= ReplicatedMaps.MAX_ENTRIES) {
-            return Answer.full("all maps together have " + ReplicatedMaps.MAX_ENTRIES
-                    + " keys, including removed ones that are still remembered, and take no more");
+        if ((before == null || before.isTombstone()) && map().replica().counted() >= ReplicatedMaps.MAX_ENTRIES) {
+            return Answer.full("all maps together have " + ReplicatedMaps.MAX_ENTRIES + " keys, and take no more");
         }
         long expiresAt = put.liveMillis() == 0 ? 0 : ports.wallMillis().getAsLong() + put.liveMillis();
         MapValue value = new MapValue(
@@ -126,11 +129,14 @@ public final class MapsReplica extends LwwPart {
                 expiresAt,
                 expiresAt == 0 ? 0 : forgottenFrom(before, expiresAt),
                 put.whileHere() ? lives.own() : 0);
-        return write(key, MapEntryCodec.encode(value), now);
+        ByteString bytes = MapEntryCodec.encode(value);
+        return map().replica().fits(key, bytes.size())
+                ? write(key, bytes, now)
+                : Answer.full(sync().memory().full());
     }
 
     /**
-     * The time from which nodes forget an entry that expires. If it replaces a value that does not expire, or one that
+     * The time from which nodes archive an entry that expires. If it replaces a value that does not expire, or one that
      * has replaced such a value, nodes keep it as long as a tombstone, so that a node that was away does not bring the
      * lasting value back. Otherwise they can forget it as soon as both have expired.
      */
@@ -142,10 +148,10 @@ public final class MapsReplica extends LwwPart {
                 .flatMap(MapEntryCodec::value)
                 .orElse(null);
         if (former == null || former.expiresAt() == 0) {
-            return expiresAt + retentionMillis;
+            return expiresAt + activeMillis;
         }
-        boolean replacedLasting = former.forgottenFrom() - former.expiresAt() >= retentionMillis;
-        return Math.max(former.forgottenFrom(), expiresAt + (replacedLasting ? retentionMillis : 0));
+        boolean replacedLasting = former.forgottenFrom() - former.expiresAt() >= activeMillis;
+        return Math.max(former.forgottenFrom(), expiresAt + (replacedLasting ? activeMillis : 0));
     }
 
     @Override
@@ -157,7 +163,7 @@ public final class MapsReplica extends LwwPart {
         MapKey key = MapEntryCodec.key(entry.key());
         if (key.isAll()) {
             rules.clear(key.map(), after == null ? null : after.version());
-            if (after != null) {
+            if (after != null && !after.equals(before)) {
                 tell(key.map(), view.clear(key.map(), after.version()));
             }
         } else {
@@ -189,8 +195,8 @@ public final class MapsReplica extends LwwPart {
         if (value == null) {
             hide(key, true);
         } else if (isThere(entry, value) && !rules.isCleared(key.map(), entry.version())) {
-            if (view.show(key, entry.version(), value.bytes())) {
-                tell(key.map(), List.of(key.key()));
+            if (view.show(key, entry, value.bytes())) {
+                tell(key.map(), List.of(MapsView.copy(key.key())));
             }
         } else {
             hide(key, false);
@@ -199,7 +205,7 @@ public final class MapsReplica extends LwwPart {
 
     private void hide(MapKey key, boolean unknown) {
         if (view.hide(key, unknown)) {
-            tell(key.map(), List.of(key.key()));
+            tell(key.map(), List.of(MapsView.copy(key.key())));
         }
     }
 

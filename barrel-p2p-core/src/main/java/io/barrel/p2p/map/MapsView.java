@@ -1,6 +1,8 @@
 package io.barrel.p2p.map;
 
 import com.google.protobuf.ByteString;
+import io.barrel.p2p.replica.PendingWrites;
+import io.barrel.p2p.replica.ReplicaEntry;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +15,8 @@ final class MapsView {
 
     private final Map<String, Content> maps = new ConcurrentHashMap<>();
 
-    /** A value, and the version of its entry. */
-    private record Shown(ByteString version, ByteString value) {}
+    /** A value, and the entry whose bytes it shares. */
+    private record Shown(ReplicaEntry entry, ByteString value) {}
 
     private static final class Content {
 
@@ -46,6 +48,25 @@ final class MapsView {
         return keys(map).size();
     }
 
+    /** The size of a map when these writes, of which any may have been carried out, all are. */
+    synchronized int size(String map, PendingWrites.Snapshot<ByteString, ByteString> pending) {
+        Set<ByteString> keys = pending.clear() ? Set.of() : keys(map);
+        int size = keys.size();
+        for (Map.Entry<ByteString, PendingWrites.Write<ByteString>> write :
+                pending.writes().entrySet()) {
+            size += (write.getValue().value() == null ? 0 : 1) - (keys.contains(write.getKey()) ? 1 : 0);
+        }
+        return size;
+    }
+
+    /** Whether a map has a value that is older than a version. */
+    boolean hasOlder(String map, ByteString version) {
+        Content content = maps.get(map);
+        return content != null
+                && content.shown.values().stream()
+                        .anyMatch(shown -> MapRules.isOlder(shown.entry().version(), version));
+    }
+
     List<MapStatus> maps() {
         return maps.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -57,10 +78,13 @@ final class MapsView {
     }
 
     /** Shows the value of a key; returns whether it was another one before. */
-    boolean show(MapKey key, ByteString version, ByteString value) {
+    synchronized boolean show(MapKey key, ReplicaEntry entry, ByteString value) {
         Content content = maps.computeIfAbsent(key.map(), name -> new Content());
         content.hidden.remove(key.key());
-        Shown before = content.shown.put(key.key(), new Shown(version, value));
+        // The map keeps the first key that it is given, which must not share the bytes of a value that is replaced
+        // later.
+        ByteString own = content.shown.containsKey(key.key()) ? key.key() : copy(key.key());
+        Shown before = content.shown.put(own, new Shown(entry, value));
         return before == null || !before.value().equals(value);
     }
 
@@ -69,13 +93,13 @@ final class MapsView {
      *
      * @param unknown whether it has a value that this version does not understand
      */
-    boolean hide(MapKey key, boolean unknown) {
+    synchronized boolean hide(MapKey key, boolean unknown) {
         Content content = unknown ? maps.computeIfAbsent(key.map(), name -> new Content()) : maps.get(key.map());
         if (content == null) {
             return false;
         }
         if (unknown) {
-            content.hidden.add(key.key());
+            content.hidden.add(copy(key.key()));
         } else {
             content.hidden.remove(key.key());
         }
@@ -95,7 +119,7 @@ final class MapsView {
         Map<ByteString, Shown> before = content.shown;
         Map<ByteString, Shown> after = new ConcurrentHashMap<>();
         before.forEach((key, shown) -> {
-            if (!MapRules.isOlder(shown.version(), version)) {
+            if (!MapRules.isOlder(shown.entry().version(), version)) {
                 after.put(key, shown);
             }
         });
@@ -105,5 +129,10 @@ final class MapsView {
                 : before.keySet().stream()
                         .filter(key -> !after.containsKey(key))
                         .toList();
+    }
+
+    /** A key that does not keep the bytes of its entry in the heap. */
+    static ByteString copy(ByteString key) {
+        return ByteString.copyFrom(key.asReadOnlyByteBuffer());
     }
 }

@@ -25,7 +25,9 @@ public interface ReplicatedMap<K, V> {
 
     /**
      * The value of a key as this node knows it, read again at each call; empty if there is none, or none that this
-     * program can read.
+     * program can read. A thread reads its own writes at once, also with {@link #size} and {@link #snapshot}. Until
+     * the node is {@linkplain io.barrel.p2p.store.Synchronization synchronized}, other nodes may have a value that it
+     * lacks.
      */
     Optional<V> get(K key);
 
@@ -45,7 +47,10 @@ public interface ReplicatedMap<K, V> {
      */
     CompletionStage<Void> putWhileHere(K key, V value);
 
-    /** Removes the value of a key, if it has one here. */
+    /**
+     * Removes the value of a key on all nodes, even if this node has not received it yet. Only a write with a later
+     * timestamp survives. Never fails for want of room.
+     */
     CompletionStage<Void> remove(K key);
 
     /** Removes all that this node knows and all that is older, at once. */

@@ -14,7 +14,7 @@ public interface ReplicatedMaps {
     /** The longest value, in bytes. */
     int MAX_VALUE = 64_000;
 
-    /** The most keys of all maps together, including removed ones that nodes still remember. */
+    /** The most keys of all maps together. Removed keys do not count. The heap may allow fewer: see {@link MapFullException}. */
     int MAX_ENTRIES = 500_000;
 
     /**

@@ -13,6 +13,9 @@ public final class Memory {
     /** The share of the heap if none is configured, in percent: with all budgets exhausted, 256 MiB leave 100 MiB to the application. */
     public static final int DEFAULT_PERCENT = 60;
 
+    /** The share of the heap for maps and reminders if none is configured, in percent. */
+    public static final int DEFAULT_DATA_PERCENT = 40;
+
     /** What a message takes in addition to its content: its objects, and its places in queues and maps. */
     public static final int OBJECTS = 512;
 
@@ -32,9 +35,16 @@ public final class Memory {
     private final Budget received;
     private final Budget heard;
     private final long kept;
+    private final long data;
 
-    /** Divides so many bytes. */
+    /** Divides so many bytes, and sets no limit on maps and reminders. */
     public Memory(long bytes) {
+        this(bytes, LARGEST);
+    }
+
+    /** Divides so many bytes, and has others for maps and reminders. */
+    public Memory(long bytes, long data) {
+        this.data = Math.min(data, LARGEST);
         long sixteenth = Math.min(Math.max(bytes, SMALLEST), LARGEST) / 16;
         this.sent = budget(8 * sixteenth, "messages and broadcasts that leave this node");
         this.changes = budget(4 * sixteenth, "changes of maps and reminders");
@@ -43,9 +53,18 @@ public final class Memory {
         this.kept = sixteenth;
     }
 
-    /** Divides a share of the largest heap that this JVM may have, in percent. */
-    public static Memory ofHeap(int percent) {
-        return new Memory(Runtime.getRuntime().maxMemory() / 100 * percent);
+    /** Takes shares of the largest heap that this JVM may have, in percent: for messages, and for maps and reminders. */
+    public static Memory ofHeap(int percent, int dataPercent) {
+        long hundredth = Runtime.getRuntime().maxMemory() / 100;
+        return new Memory(hundredth * percent, hundredth * dataPercent);
+    }
+
+    /** A new budget for the maps and reminders of one run of the node. */
+    public Budget data() {
+        return new Budget(
+                data,
+                "maps and reminders take the " + (data >> 20)
+                        + " MiB of heap that they may, and a larger heap or memory.data-percent allows more");
     }
 
     /** More than any test or simulation needs. */

@@ -157,6 +157,9 @@ final class Farewell {
                 || input instanceof NodeInput.Lifted
                 || input instanceof NodeInput.Moved
                 || input instanceof NodeInput.Seek
+                || input instanceof NodeInput.ContactsTried
+                || input instanceof NodeInput.OfSync
+                || input instanceof NodeInput.HandOver
                 || input instanceof NodeInput.ProbeEnded
                 || input instanceof NodeInput.Introduced
                 || input instanceof NodeInput.ClockRead) {

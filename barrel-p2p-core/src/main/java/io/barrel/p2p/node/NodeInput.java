@@ -4,6 +4,7 @@ import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -99,6 +100,18 @@ public sealed interface NodeInput {
 
     /** The entries on disk were lost: every part must write its entries again. */
     record KeepAll() implements NodeInput {}
+
+    /** All contacts were tried; see {@link SyncInput.ContactsTried}. */
+    record ContactsTried(boolean nobodyToAsk, boolean neverMet) implements NodeInput {}
+
+    /** An input for one durable part. */
+    record OfSync(String part, SyncInput input) implements NodeInput {}
+
+    /**
+     * This node has left and is about to end: it takes no more writes, and hands its durable parts over. Leads to one
+     * {@link NodeOutput.HandedOver}.
+     */
+    record HandOver(long timeoutMillis) implements NodeInput {}
 
     /** An operator lifted the revocations of a node. */
     record Lifted(NodeId node) implements NodeInput {}

@@ -19,6 +19,7 @@ import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.replica.SyncOutput;
 import io.barrel.p2p.roster.RosterBroadcast;
 import io.barrel.p2p.roster.RosterCodec;
 import io.barrel.p2p.roster.RosterInput;
@@ -54,6 +55,7 @@ public final class NodeMachine {
     private long now;
     private long handled;
     private final Farewell farewell;
+    private final HandOver handOver;
     private final Presence presence;
     private final LinkChanges links;
 
@@ -83,8 +85,11 @@ public final class NodeMachine {
                 gossip::publish,
                 steps::add,
                 () -> now,
-                this::carryOut);
-        this.presence = new Presence(overlay, gossip, roster, parts, farewell, steps::add, () -> now);
+                this::carryOut,
+                () -> overlay.membership().activeCount() > 0,
+                this::handedOver);
+        this.handOver = new HandOver(self, parts, ports.links(), outputs);
+        this.presence = new Presence(overlay, gossip, roster, parts, farewell, handOver, steps::add, () -> now);
         this.exchange = new NodeExchange(
                 settings,
                 ports,
@@ -206,12 +211,15 @@ public final class NodeMachine {
             gossip.handle(new GossipInput.Publish(publish.topic(), publish.payload(), publish.context()));
         } else if (input instanceof NodeInput.Linked linked) {
             links.linked(linked);
+            handOver.linked(linked.peer().node(), now);
         } else if (input instanceof NodeInput.Relinked relinked) {
             links.relinked(relinked);
         } else if (input instanceof NodeInput.Unlinked unlinked) {
             links.unlinked(unlinked);
+            handOver.unlinked(unlinked.peer(), unlinked.loss() == MembershipInput.Loss.PEER_STOPPED, now);
         } else if (input instanceof NodeInput.ConnectFailed failed) {
             links.connectFailed(failed);
+            handOver.connectFailed(failed.peer(), now);
         } else if (input instanceof NodeInput.Relay relay) {
             exchange.relay(relay.route(), relay.packet());
         } else if (input instanceof NodeInput.Moved moved) {
@@ -223,6 +231,12 @@ public final class NodeMachine {
             parts.restored(restored, now);
         } else if (input instanceof NodeInput.KeepAll) {
             parts.tell(new ReplicaInput.KeepAll(), now);
+        } else if (input instanceof NodeInput.ContactsTried tried) {
+            parts.contactsTried(tried, now);
+        } else if (input instanceof NodeInput.OfSync of) {
+            parts.sync(of, now);
+        } else if (input instanceof NodeInput.HandOver begin) {
+            handOver.begin(begin.timeoutMillis(), now);
         } else if (input instanceof NodeInput.Lifted lifted) {
             parts.tell(new PartInput.MemberChanged(lifted.node()), now);
         } else if (input instanceof NodeInput.ClockRead read) {
@@ -253,6 +267,8 @@ public final class NodeMachine {
             parts.woken(of, now);
         } else if (timer instanceof NodeTimer.OfRelays of) {
             exchange.fired(of);
+        } else if (timer instanceof NodeTimer.HandOver) {
+            handOver.tick(now);
         } else if (timer instanceof NodeTimer.Farewell) {
             // Handled by the farewell already.
         } else {
@@ -283,6 +299,7 @@ public final class NodeMachine {
         if (frame.replica().equals(NodeRoster.ROSTER)) {
             roster.tell(new RosterInput.Received(from, frame.message()));
         } else {
+            handOver.heard(from, now);
             parts.received(from, frame, now);
         }
     }
@@ -302,6 +319,10 @@ public final class NodeMachine {
                     "a broadcast to " + broadcast.topic() + ": " + e.getMessage(),
                     Refusal.MALFORMED));
         }
+    }
+
+    private void handedOver(String part, SyncOutput.HandedOver answer) {
+        handOver.answered(part, answer, now);
     }
 
     /** A node was revoked. If it is this one, it keeps running, whatever other nodes do. */

@@ -11,6 +11,7 @@ import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.replica.SyncOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.Route;
@@ -115,6 +116,36 @@ public sealed interface NodeOutput {
         /** A change of an entry that may be on disk. */
         public Keep(String part, ByteString key, @Nullable ReplicaEntry entry) {
             this(part, key, entry, false);
+        }
+    }
+
+    /** See {@link SyncOutput.TryContacts}. */
+    record TryContacts() implements NodeOutput {}
+
+    /** A durable part asks something of the disk, or has something to report. */
+    record OfSync(String part, SyncOutput output) implements NodeOutput {}
+
+    /**
+     * The hand-over has ended.
+     *
+     * @param taker the member that has the entries; null unless the outcome is {@code TAKEN}
+     */
+    record HandedOver(Outcome outcome, @Nullable NodeId taker) implements NodeOutput {
+
+        /** How a hand-over ended. */
+        public enum Outcome {
+            /** This node has no entries. */
+            EMPTY,
+            /** A member that stays has them. */
+            TAKEN,
+            /** There was no other member, or all of them stop as well. */
+            NOBODY_STAYS,
+            /** A member has no room for them, or its disk fails, and no other took them. */
+            REFUSED,
+            /** There are other members, but none that could take them was reached. */
+            UNREACHABLE,
+            /** Time ran out. */
+            TIMED_OUT
         }
     }
 

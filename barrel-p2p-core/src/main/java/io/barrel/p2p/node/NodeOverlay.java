@@ -5,7 +5,8 @@ import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipOutput;
-import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.membership.ViewState;
+import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -50,11 +51,9 @@ final class NodeOverlay {
         return membership;
     }
 
-    /** The names of the active peers. */
-    List<NodeId> neighbours() {
-        return membership.views().active().stream()
-                .map(active -> active.peer().node())
-                .toList();
+    /** The active peers. */
+    List<Peer> neighbours() {
+        return membership.views().active().stream().map(ViewState.Active::peer).toList();
     }
 
     void handle(MembershipInput input) {

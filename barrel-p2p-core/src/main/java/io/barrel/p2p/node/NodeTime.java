@@ -12,6 +12,7 @@ final class NodeTime {
 
     private final NodeClock clock;
     private final HybridClock stamps;
+    private final HybridClock dataStamps;
     private final RosterLinks links;
     private final Consumer<NodeOutput> outputs;
     private long incarnation;
@@ -28,6 +29,15 @@ final class NodeTime {
         this.stamps = new HybridClock(clock::millis, settings.replica().maxClockSkew());
         // Entries of this node must be later than the incarnation that writes them.
         stamps.advanceTo(incarnation);
+        this.dataStamps = new HybridClock(clock::millis, settings.replica().maxClockSkew());
+    }
+
+    /**
+     * Makes the stamps of maps and reminders. It continues from the entries on disk. The other clock continues from a
+     * reserve that is seconds ahead after a restart, so its writes would win over later removals on other nodes.
+     */
+    HybridClock dataStamps() {
+        return dataStamps;
     }
 
     /** Makes the stamps of entries that this node writes. */
@@ -83,6 +93,7 @@ final class NodeTime {
             return clock.hasStepped() ? Change.STEPPED : Change.NONE;
         }
         stamps.forgetFuture();
+        dataStamps.forgetFuture();
         if (stamps.isAhead(incarnation)) {
             incarnation = stamps.now();
         }

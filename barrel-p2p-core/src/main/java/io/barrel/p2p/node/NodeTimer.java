@@ -25,6 +25,9 @@ public sealed interface NodeTimer {
     /** Time to check which members have learned that this node leaves. */
     record Farewell() implements NodeTimer {}
 
+    /** Time to check whether the hand-over makes progress. */
+    record HandOver() implements NodeTimer {}
+
     /** A timer of messages. */
     record OfExchange(ExchangeTimer timer) implements NodeTimer {}
 

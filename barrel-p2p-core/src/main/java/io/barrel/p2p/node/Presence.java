@@ -3,8 +3,10 @@ package io.barrel.p2p.node;
 import io.barrel.p2p.gossip.GossipInput;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.replica.PartInput;
+import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.roster.RosterInput;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -17,6 +19,7 @@ final class Presence {
     private final NodeRoster roster;
     private final ReplicatedParts parts;
     private final Farewell farewell;
+    private final HandOver handOver;
     private final Consumer<Runnable> steps;
     private final LongSupplier clock;
     private boolean takesPart;
@@ -33,6 +36,7 @@ final class Presence {
             NodeRoster roster,
             ReplicatedParts parts,
             Farewell farewell,
+            HandOver handOver,
             Consumer<Runnable> steps,
             LongSupplier clock) {
         this.overlay = overlay;
@@ -40,6 +44,7 @@ final class Presence {
         this.roster = roster;
         this.parts = parts;
         this.farewell = farewell;
+        this.handOver = handOver;
         this.steps = steps;
         this.clock = clock;
     }
@@ -59,6 +64,8 @@ final class Presence {
             // The roster must broadcast the news before the overlay leaves, because former neighbours do not pass it
             // on.
             takesPart = false;
+            handOver.remember(overlay.neighbours(), roster.roster().view());
+            parts.sync(new SyncInput.Left(), clock.getAsLong());
             gossip.handle(new GossipInput.LastWords());
             parts.tell(new PartInput.Leaving(), clock.getAsLong());
             // The parts must broadcast their last entries before the roster announces that this node leaves.
@@ -76,12 +83,13 @@ final class Presence {
             farewell.end(clock.getAsLong());
             gossip.begin();
             roster.tell(new RosterInput.Start());
+            parts.sync(new SyncInput.Started(), clock.getAsLong());
         }
         overlay.handle(input);
     }
 
     private void leave(MembershipInput input) {
-        List<NodeId> neighbours = overlay.neighbours();
+        List<NodeId> neighbours = overlay.neighbours().stream().map(Peer::node).toList();
         overlay.handle(input);
         // After the other machines have learned that the neighbours are gone.
         steps.accept(() -> farewell.begin(neighbours, clock.getAsLong()));

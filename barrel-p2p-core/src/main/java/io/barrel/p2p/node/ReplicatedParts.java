@@ -3,11 +3,13 @@ package io.barrel.p2p.node;
 import io.barrel.p2p.cache.EvictionReplica;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
+import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.leader.LeaderEvents;
 import io.barrel.p2p.map.MapsReplica;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.MapPart;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
@@ -19,7 +21,11 @@ import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.replica.SyncInput;
+import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.revocation.RevocationReplica;
+import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.RosterReplica;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.schedule.ScheduleReplica;
@@ -32,7 +38,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +58,9 @@ final class ReplicatedParts {
     private final NodeId self;
     private final NodeLinks links;
     private final LongSupplier clock;
+    private final List<DurablePart> durable = new ArrayList<>();
+    private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
+    private boolean refusesWrites;
     private @Nullable Command unanswered;
 
     /** What parts have written and not broadcast, by their names, while several commands are carried out; else null. */
@@ -62,6 +73,8 @@ final class ReplicatedParts {
      * @param steps takes what must be done next
      * @param clock the time of the current input
      * @param others takes what the other protocols of the node must know
+     * @param hasNeighbours whether the overlay has an active peer
+     * @param handedOver takes the result of the hand-over of a part, with its name
      */
     ReplicatedParts(
             NodeSettings settings,
@@ -72,7 +85,10 @@ final class ReplicatedParts {
             BiConsumer<String, ByteBuffer> publish,
             Consumer<Runnable> steps,
             LongSupplier clock,
-            Consumer<PartOutput> others) {
+            Consumer<PartOutput> others,
+            BooleanSupplier hasNeighbours,
+            BiConsumer<String, SyncOutput.HandedOver> handedOver) {
+        this.handedOver = handedOver;
         this.outputs = outputs;
         this.publish = publish;
         this.steps = steps;
@@ -83,29 +99,39 @@ final class ReplicatedParts {
         if (settings.withRoster()) {
             add(new RevocationReplica(
                     ports.revocations(), settings.replica(), ports.random(), to(RevocationReplica.NAME)));
-            PartPorts of = new PartPorts(
+            Function<HybridClock, PartPorts> stampedBy = stamps -> new PartPorts(
                     self,
                     settings.incarnation(),
-                    time.stamps(),
+                    stamps,
                     time::millis,
                     time::isTooFarAhead,
                     node -> standing(roster, ports, node),
                     ports.random());
+            PartPorts of = stampedBy.apply(time.stamps());
+            PartPorts ofData = stampedBy.apply(time.dataStamps());
+            ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);
+            SyncPorts sync = new SyncPorts(
+                    self,
+                    time::millis,
+                    ports.memory().data(),
+                    SyncPorts.MAX_TOMBSTONES,
+                    claim.arrivalTimeout().toMillis(),
+                    hasNeighbours,
+                    () -> roster.view().count(MemberStatus.ALIVE)
+                                    + roster.view().count(MemberStatus.SUSPECT)
+                            > 1);
             add(new ServiceReplica(settings.replica(), of, to(ServiceReplica.NAME)));
-            ClaimReplica claims = new ClaimReplica(
-                    settings.options(ClaimConfig.class, ClaimConfig.DEFAULT),
-                    settings.replica(),
-                    of,
-                    new LeaderEvents(),
-                    to(ClaimReplica.NAME));
+            ClaimReplica claims =
+                    new ClaimReplica(claim, settings.replica(), of, new LeaderEvents(), to(ClaimReplica.NAME));
             add(claims);
             add(new ScheduleReplica(
                     settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT),
                     settings.replica(),
-                    of,
+                    ofData,
+                    sync,
                     claims.view(),
                     to(ScheduleReplica.NAME)));
-            add(new MapsReplica(settings.replica(), of, to(MapsReplica.NAME)));
+            add(new MapsReplica(settings.replica(), ofData, sync, to(MapsReplica.NAME)));
             add(new EvictionReplica(settings.replica(), of, to(EvictionReplica.NAME)));
         }
         for (String map : settings.maps()) {
@@ -115,6 +141,36 @@ final class ReplicatedParts {
 
     private void add(ReplicatedPart part) {
         parts.put(part.name(), part);
+        if (part instanceof DurablePart kept) {
+            durable.add(kept);
+        }
+    }
+
+    /** The parts that are kept on disk; not to be changed. */
+    List<DurablePart> durable() {
+        return durable;
+    }
+
+    /** Passes an input to the durable parts. */
+    void sync(SyncInput input, long now) {
+        durable.forEach(part -> tell(part.name(), input, now));
+    }
+
+    /** Passes an input to one durable part. */
+    void sync(NodeInput.OfSync of, long now) {
+        tell(of.part(), of.input(), now);
+    }
+
+    /** Tells the parts that wait for other nodes at the start. */
+    void contactsTried(NodeInput.ContactsTried tried, long now) {
+        SyncInput input = new SyncInput.ContactsTried(tried.nobodyToAsk(), tried.neverMet());
+        sync(input, now);
+        tell(ClaimReplica.NAME, input, now);
+    }
+
+    /** From now on the application cannot write to durable parts: nobody would get what it writes. */
+    void refuseWrites() {
+        refusesWrites = true;
     }
 
     private Consumer<PartOutput> to(String name) {
@@ -189,6 +245,10 @@ final class ReplicatedParts {
             answer(command, Answer.refused("this node has no part " + command.part()));
             return;
         }
+        if (refusesWrites && part instanceof DurablePart && !command.mustBeTaken()) {
+            answer(command, Answer.STOPPING);
+            return;
+        }
         steps.accept(() -> {
             unanswered = command;
             try {
@@ -208,7 +268,7 @@ final class ReplicatedParts {
 
     /** A message of a neighbour arrived. Ignored if this node does not have that part. */
     void received(NodeId from, ReplicaFrame frame, long now) {
-        tell(frame.replica(), new ReplicaInput.Received(from, frame.message(), frame.marks()), now);
+        tell(frame.replica(), new ReplicaInput.Received(from, frame.message(), frame.state()), now);
     }
 
     /** What a part had on disk. Ignored if this version does not have that part. */
@@ -244,7 +304,7 @@ final class ReplicatedParts {
             publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
         } else if (output instanceof ReplicaOutput.SendTo send) {
             outputs.accept(new NodeOutput.Send(
-                    send.to(), new NodeMessage.OfReplica(new ReplicaFrame(name, send.message(), 0, send.marks()))));
+                    send.to(), new NodeMessage.OfReplica(new ReplicaFrame(name, send.message(), 0, send.state()))));
         } else if (output instanceof ReplicaOutput.Schedule schedule) {
             outputs.accept(
                     new NodeOutput.Schedule(new NodeTimer.OfPart(name, schedule.timer()), schedule.delayMillis()));
@@ -252,6 +312,12 @@ final class ReplicatedParts {
             outputs.accept(new NodeOutput.Cancel(new NodeTimer.OfPart(name, cancel.timer())));
         } else if (output instanceof ReplicaOutput.Keep keep) {
             outputs.accept(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew()));
+        } else if (output instanceof SyncOutput.TryContacts) {
+            outputs.accept(new NodeOutput.TryContacts());
+        } else if (output instanceof SyncOutput.HandedOver answer) {
+            steps.accept(() -> handedOver.accept(name, answer));
+        } else if (output instanceof SyncOutput of) {
+            outputs.accept(new NodeOutput.OfSync(name, of));
         } else if (output instanceof PartOutput.Wake wake) {
             outputs.accept(new NodeOutput.Schedule(new NodeTimer.WakePart(name), wake.delayMillis()));
         } else if (output instanceof PartOutput.Notify notify) {

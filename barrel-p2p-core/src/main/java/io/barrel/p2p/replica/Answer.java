@@ -11,6 +11,9 @@ public record Answer(Outcome outcome, String detail) {
     /** It was carried out on this node, and is sent to the others. */
     public static final Answer DONE = new Answer(Outcome.DONE, "");
 
+    /** It was refused, because the node has begun to hand its entries over. */
+    public static final Answer STOPPING = refused("this node is stopping");
+
     /** Whether a command was carried out. */
     public enum Outcome {
         /** It was carried out. */

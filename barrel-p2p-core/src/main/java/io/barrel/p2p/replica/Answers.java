@@ -11,6 +11,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Held;
 import io.barrel.p2p.replica.ReplicaMessage.Leaf;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Answers the requests of other nodes that compare themselves with this one. Keeps no state of them; every answer is
@@ -24,11 +25,10 @@ final class Answers {
     /** The size of a listed entry without its version, in bytes. */
     private static final int HELD_BYTES = 24;
 
-    private final DigestTree tree;
     private final Differing differing;
 
     Answers(Differing differing) {
-        this.tree = differing.tree();
+
         this.differing = differing;
     }
 
@@ -41,7 +41,7 @@ final class Answers {
                 break;
             }
             compared++;
-            if (tree.digest(digest.prefix()) != digest.digest()) {
+            if (differing.digest(digest.prefix()) != digest.digest()) {
                 Difference difference = below(digest.prefix());
                 differences.add(difference);
                 bytes += bytes(difference);
@@ -51,12 +51,12 @@ final class Answers {
     }
 
     private Difference below(Prefix prefix) {
-        if (tree.size(prefix) <= DigestTree.MAX_LEAF) {
+        if (differing.size(prefix) <= DigestTree.MAX_LEAF) {
             return new Leaf(prefix, differing.list(prefix));
         }
         List<Long> children = new ArrayList<>(Prefix.FANOUT);
         for (int i = 0; i < Prefix.FANOUT; i++) {
-            children.add(tree.digest(prefix.child(i)));
+            children.add(differing.digest(prefix.child(i)));
         }
         return new Branch(prefix, children);
     }
@@ -70,8 +70,8 @@ final class Answers {
         return Prefix.FANOUT * Long.BYTES;
     }
 
-    Entries to(Fetch fetch) {
-        Chunk chunk = Chunk.collect(differing, fetch.ranges(), fetch.after());
+    Entries to(Fetch fetch, Predicate<ReplicaEntry> withheld) {
+        Chunk chunk = Chunk.collect(differing, fetch.ranges(), fetch.after(), withheld);
         List<Long> wanted = new ArrayList<>();
         fetch.ranges().subList(0, chunk.finished()).forEach(range -> {
             for (Held held : range.have()) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,26 +42,15 @@ final class AntiEntropy {
 
     private final long periodMillis;
     private final Store store;
-    private final Answers answers;
+    private SyncListener listener = SyncListener.NONE;
     private final RandomGenerator random;
     private final Consumer<ReplicaOutput> outputs;
     private final List<NodeId> neighbours = new ArrayList<>();
     private final Set<NodeId> waiting = new LinkedHashSet<>();
-    private @Nullable Comparison current;
-    /** What the other node has told of its copy with the message that is handled now. */
-    private Marks told = Marks.NONE;
-
+    private @Nullable SyncSession current;
     /** The nodes that sent changes that were not passed on yet. */
     private final Set<NodeId> tellers = new LinkedHashSet<>();
 
-    /** What the other node told with its first answer: since then, it may have got what was compared before. */
-    private @Nullable Marks toldFirst;
-
-    private long startedAt;
-    /** The same as time of day. */
-    private long begunAt;
-
-    private long refusedBefore;
     private long heardAt;
     private long started;
     private long completed;
@@ -72,9 +62,13 @@ final class AntiEntropy {
     AntiEntropy(ReplicaConfig config, Store store, RandomGenerator random, Consumer<ReplicaOutput> outputs) {
         this.periodMillis = config.antiEntropyPeriod().toMillis();
         this.store = store;
-        this.answers = new Answers(store.differing());
+
         this.random = random;
         this.outputs = outputs;
+    }
+
+    void listen(SyncListener newListener) {
+        listener = newListener;
     }
 
     void neighborUp(NodeId peer, long now) {
@@ -99,7 +93,14 @@ final class AntiEntropy {
         startOrWait(peer, now);
     }
 
-    private void startOrWait(NodeId peer, long now) {
+    /** Compares with a peer at once, in place of any other comparison, and has it store the result. */
+    void handOver(NodeId peer, long now) {
+        started++;
+        start(peer, false, true, now);
+    }
+
+    /** Compares with a peer now, or when the comparison that is under way has ended. */
+    void startOrWait(NodeId peer, long now) {
         if (current == null) {
             start(peer, now);
         } else if (!current.peer().equals(peer) && waiting.size() < MAX_WAITING) {
@@ -133,40 +134,58 @@ final class AntiEntropy {
     }
 
     private void start(NodeId peer, long now) {
-        current = new Comparison(store.differing(), peer, random.nextLong());
-        toldFirst = null;
-        startedAt = now;
-        begunAt = store.forgetting().today();
-        refusedBefore = store.refused();
-        heardAt = now;
+        CopyState state = listener.stateOf(peer);
         started++;
+        start(peer, state != null && listener.needsArchive(state), false, now);
+    }
+
+    private void start(NodeId peer, boolean withArchive, boolean handsOver, long now) {
+        Comparison comparison = new Comparison(differing(withArchive), peer, random.nextLong());
+        if (handsOver && withArchive) {
+            comparison.flushAtEnd();
+        }
+        SyncSession session = new SyncSession(comparison, withArchive, handsOver, now);
+        current = session;
+        listener.began(session);
+        heardAt = now;
         scheduleTimeout(ANSWER_MILLIS);
-        proceed(current, now);
+        proceed(session, null, now);
+    }
+
+    private Differing differing(boolean withArchive) {
+        return new Differing(store.tree, store.policy, withArchive);
     }
 
     private void scheduleTimeout(long delayMillis) {
         outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.SessionTimeout(), delayMillis));
     }
 
-    private void proceed(Comparison comparison, long now) {
-        if (now - startedAt >= SESSION_MILLIS) {
+    private void proceed(SyncSession session, @Nullable CopyState told, long now) {
+        if (now - session.startedAt >= SESSION_MILLIS) {
             timedOut++;
             end(now);
             return;
         }
-        ReplicaMessage next = comparison.next(entry -> store.forgetting().isRemovedAt(told, entry));
-        comparison.takeRemoved().forEach(store::expire);
-        if (next == null) {
-            if (!comparison.isExhausted()) {
-                completed++;
-                if (toldFirst != null && store.refused() == refusedBefore) {
-                    store.forgetting().compared(toldFirst, begunAt);
-                }
+        ReplicaMessage next = session.comparison.next(entry -> {
+            boolean inDoubt = listener.isInDoubt(entry);
+            if (inDoubt) {
+                session.inDoubt.add(entry);
             }
-            end(now);
-        } else {
-            send(comparison.peer(), next);
+            return inDoubt || isUnwanted(entry, told);
+        });
+        if (next != null) {
+            send(session.peer(), next, session.withArchive);
+            return;
         }
+        if (!session.comparison.isExhausted()) {
+            completed++;
+            listener.completed(session);
+        }
+        end(now);
+    }
+
+    private boolean isUnwanted(ReplicaEntry entry, @Nullable CopyState peer) {
+        return peer != null && peer.full() && !listener.freesRoom(entry);
     }
 
     /** Ends the comparison and begins the next one that waits. */
@@ -198,21 +217,31 @@ final class AntiEntropy {
         }
     }
 
-    void receive(NodeId from, ReplicaMessage message, Marks marks, long now) {
-        told = marks;
+    void receive(NodeId from, ReplicaMessage message, @Nullable CopyState told, long now) {
+        listener.heard(from, told);
+        boolean withArchive = told != null && told.withArchive();
         if (message instanceof Compare compare) {
-            send(from, answers.to(compare));
+            send(from, new Answers(differing(withArchive)).to(compare), withArchive);
         } else if (message instanceof Fetch fetch) {
-            send(from, answers.to(fetch));
+            Predicate<ReplicaEntry> withheld = entry -> listener.isInDoubt(entry) || isUnwanted(entry, told);
+            send(from, new Answers(differing(withArchive)).to(fetch, withheld), withArchive);
         } else if (message instanceof Push push) {
             merge(from, push.entries());
-            send(from, new ReplicaMessage.Pushed(push.session()));
+            send(from, new ReplicaMessage.Pushed(push.session()), withArchive);
+            if (neighbours.contains(from) && !removalsOf(push.entries(), told).isEmpty()) {
+                // Only who leads a comparison can send them.
+                startOrWait(from, now);
+            }
+        } else if (message instanceof ReplicaMessage.Flush flush && told != null) {
+            listener.flushRequested(from, flush.session(), told);
         } else if (message instanceof Differences
                 || message instanceof Entries
                 || message instanceof ReplicaMessage.Pushed
+                || message instanceof ReplicaMessage.Flush
+                || message instanceof ReplicaMessage.Flushed
                 || message instanceof ReplicaMessage.Declined) {
-            if (current != null && current.isAnswer(from, message)) {
-                take(current, message, now);
+            if (current != null && current.comparison.isAnswer(from, message)) {
+                take(current, message, told, now);
             } else {
                 unexpected++;
             }
@@ -221,9 +250,18 @@ final class AntiEntropy {
         }
     }
 
-    private void take(Comparison comparison, ReplicaMessage answer, long now) {
+    private void take(SyncSession session, ReplicaMessage answer, @Nullable CopyState told, long now) {
         heardAt = now;
-        toldFirst = toldFirst == null ? told : toldFirst;
+        if (!session.answered) {
+            session.answered = true;
+            session.peerState = told;
+            if (!session.withArchive && told != null && (session.handsOver || listener.needsArchive(told))) {
+                // Only now it is known that the peer has an archive.
+                start(session.peer(), true, session.handsOver, now);
+                return;
+            }
+        }
+        Comparison comparison = session.comparison;
         int nonsense = 0;
         if (answer instanceof Differences differences) {
             nonsense = comparison.take(differences);
@@ -232,28 +270,39 @@ final class AntiEntropy {
                     entries.entries().stream().filter(comparison::isAskedFor).toList();
             unexpected += entries.entries().size() - asked.size();
             merge(comparison.peer(), asked);
+            comparison.push(removalsOf(asked, told));
             nonsense = comparison.take(entries);
+        } else if (answer instanceof ReplicaMessage.Flushed flushed) {
+            session.receipt = flushed.receipt();
         } else if (answer instanceof ReplicaMessage.Pushed) {
             // It only says that the next request may be sent.
         } else {
             throw new UnhandledCaseException(answer);
         }
         unexpected += Math.abs(nonsense);
-        if (current != comparison) {
+        if (current != session) {
             return; // The application was told of a change, and that ended the comparison.
         }
         if (nonsense < 0) {
             end(now);
         } else {
-            proceed(comparison, now);
+            proceed(session, told, now);
         }
+    }
+
+    /** The archived removals that end entries of a peer. */
+    private List<ReplicaEntry> removalsOf(List<ReplicaEntry> theirs, @Nullable CopyState peer) {
+        return theirs.stream()
+                .flatMap(entry -> store.removalsOf(entry, peer == null).stream())
+                .toList();
     }
 
     private void merge(NodeId from, List<ReplicaEntry> entries) {
         received += entries.size();
-        if (!store.merge(from, entries, told)) {
+        if (!store.merge(from, entries)) {
             return;
         }
+        listener.progressed();
         // Neighbours can only learn of it by comparing, and the next comparison with them may be far off.
         tellers.add(from);
         if (tellers.size() == 1) {
@@ -277,9 +326,9 @@ final class AntiEntropy {
         }
     }
 
-    private void send(NodeId to, ReplicaMessage message) {
+    private void send(NodeId to, ReplicaMessage message, boolean withArchive) {
         sent += message.carried();
-        outputs.accept(new ReplicaOutput.SendTo(to, message, store.forgetting().marks()));
+        outputs.accept(new ReplicaOutput.SendTo(to, message, listener.state(withArchive)));
     }
 
     long started() {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * As many of the entries that another node lacks as one message can hold. A key says where to continue, instead of kept
@@ -29,9 +30,10 @@ record Chunk(List<ReplicaEntry> entries, int finished, ByteString after) {
      *
      * @param ranges at most {@link #MAX_RANGES}; {@code have} is what the other node holds
      * @param after the key after which to continue in the first range; empty to begin
+     * @param withheld whether an entry that the other node lacks is not to be sent all the same
      */
-    static Chunk collect(Differing differing, List<Range> ranges, ByteString after) {
-        Collector collector = new Collector(differing, after);
+    static Chunk collect(Differing differing, List<Range> ranges, ByteString after, Predicate<ReplicaEntry> withheld) {
+        Collector collector = new Collector(differing, after, withheld);
         for (int i = 0; i < ranges.size(); i++) {
             if (!collector.collect(ranges.get(i))) {
                 return new Chunk(collector.entries, i, collector.cursor);
@@ -42,18 +44,20 @@ record Chunk(List<ReplicaEntry> entries, int finished, ByteString after) {
 
     private static final class Collector {
         final Differing differing;
+        final Predicate<ReplicaEntry> withheld;
         final List<ReplicaEntry> entries = new ArrayList<>();
         ByteString cursor;
         int bytes;
 
-        Collector(Differing differing, ByteString after) {
+        Collector(Differing differing, ByteString after, Predicate<ReplicaEntry> withheld) {
+            this.withheld = withheld;
             this.differing = differing;
             this.cursor = after;
         }
 
         /** Whether the whole range fitted in. */
         boolean collect(Range range) {
-            boolean finished = differing.tree().walk(range.prefix(), cursor, entry -> offer(entry, range));
+            boolean finished = differing.walk(range.prefix(), cursor, entry -> offer(entry, range));
             if (finished) {
                 cursor = ByteString.EMPTY;
             }
@@ -61,7 +65,7 @@ record Chunk(List<ReplicaEntry> entries, int finished, ByteString after) {
         }
 
         private boolean offer(ReplicaEntry entry, Range range) {
-            if (differing.isLacking(entry, range.have())) {
+            if (differing.isLacking(entry, range.have()) && !withheld.test(entry)) {
                 boolean room = entries.size() < MAX_ENTRIES && bytes + entry.bytes() <= MAX_BYTES;
                 if (!room && !entries.isEmpty()) {
                     return false;

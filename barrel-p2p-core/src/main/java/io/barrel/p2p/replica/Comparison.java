@@ -20,10 +20,8 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class Comparison {
 
     /** The most requests. The rest is left to the next comparison; entries that arrived are kept. */
-    static final int MAX_REQUESTS = 4_096;
+    static final int MAX_REQUESTS = 16_384;
 
     /** The most digests of a request. */
     static final int MAX_DIGESTS = 64;
@@ -43,21 +41,21 @@ final class Comparison {
     /** A request to fetch includes the next range as long as it lists fewer entries than this. */
     private static final int MAX_LISTED = 512;
 
-    private final DigestTree tree;
     private final Differing differing;
     private final NodeId peer;
     private final long session;
     private final Deque<Prefix> toCompare = new ArrayDeque<>();
     private final Deque<Range> toFetch = new ArrayDeque<>();
     private final Deque<Range> toPush = new ArrayDeque<>();
-    private final List<ReplicaEntry> notPushed = new ArrayList<>();
+    private final Set<ReplicaEntry> removals = new LinkedHashSet<>();
+    private boolean toFlush;
     private ByteString fetchAfter = ByteString.EMPTY;
     private ByteString pushAfter = ByteString.EMPTY;
     private @Nullable ReplicaMessage asked;
     private int requests;
 
     Comparison(Differing differing, NodeId peer, long session) {
-        this.tree = differing.tree();
+
         this.differing = differing;
         this.peer = peer;
         this.session = session;
@@ -74,7 +72,8 @@ final class Comparison {
                 && message.session() == session
                 && ((asked instanceof Compare && message instanceof Differences)
                         || (asked instanceof Fetch && message instanceof Entries)
-                        || (asked instanceof Push && message instanceof ReplicaMessage.Pushed));
+                        || (asked instanceof Push && message instanceof ReplicaMessage.Pushed)
+                        || (asked instanceof ReplicaMessage.Flush && message instanceof ReplicaMessage.Flushed));
     }
 
     /** Whether it ended before everything was compared. */
@@ -82,39 +81,51 @@ final class Comparison {
         return requests > MAX_REQUESTS;
     }
 
+    /** Has the peer confirm, with the last request, that it has stored what it got. */
+    void flushAtEnd() {
+        toFlush = true;
+    }
+
+    /** Pushes removals that the digests do not show. At most as many as the last answer had entries. */
+    void push(List<ReplicaEntry> archived) {
+        removals.addAll(archived);
+    }
+
     /**
      * The next request; null if there is none.
      *
-     * @param removed whether an entry of this node that the other lacks was removed there: it is not pushed
+     * @param withheld whether an entry that the other node lacks is not to be pushed all the same
      */
     @Nullable
-    ReplicaMessage next(Predicate<ReplicaEntry> removed) {
-        asked = ++requests > MAX_REQUESTS ? null : nextPush(removed);
-        if (asked == null && !isExhausted()) {
+    ReplicaMessage next(Predicate<ReplicaEntry> withheld) {
+        if (++requests > MAX_REQUESTS) {
+            asked = null;
+            return null;
+        }
+        asked = nextPush(withheld);
+        if (asked == null) {
             asked = toFetch.isEmpty() ? nextCompare() : nextFetch();
+        }
+        if (asked == null && toFlush) {
+            toFlush = false;
+            asked = new ReplicaMessage.Flush(session);
         }
         return asked;
     }
 
-    /** Hands over the entries that were not pushed, because they were removed. */
-    List<ReplicaEntry> takeRemoved() {
-        List<ReplicaEntry> taken = List.copyOf(notPushed);
-        notPushed.clear();
-        return taken;
-    }
-
-    private @Nullable Push nextPush(Predicate<ReplicaEntry> removed) {
+    private @Nullable Push nextPush(Predicate<ReplicaEntry> withheld) {
+        if (!removals.isEmpty()) {
+            Push push = new Push(session, List.copyOf(removals));
+            removals.clear();
+            return push;
+        }
         while (!toPush.isEmpty()) {
             List<Range> ranges = first(toPush, Chunk.MAX_RANGES, Integer.MAX_VALUE);
-            Chunk chunk = Chunk.collect(differing, ranges, pushAfter);
+            Chunk chunk = Chunk.collect(differing, ranges, pushAfter, withheld);
             drop(toPush, chunk.finished());
             pushAfter = chunk.after();
-            Map<Boolean, List<ReplicaEntry>> entries =
-                    chunk.entries().stream().collect(Collectors.partitioningBy(removed));
-            notPushed.addAll(entries.getOrDefault(true, List.of()));
-            List<ReplicaEntry> pushed = entries.getOrDefault(false, List.of());
-            if (!pushed.isEmpty()) {
-                return new Push(session, pushed);
+            if (!chunk.entries().isEmpty()) {
+                return new Push(session, chunk.entries());
             }
         }
         return null;
@@ -128,7 +139,7 @@ final class Comparison {
         List<Digest> digests = new ArrayList<>();
         while (digests.size() < MAX_DIGESTS && !toCompare.isEmpty()) {
             Prefix prefix = toCompare.pop();
-            digests.add(new Digest(prefix, tree.digest(prefix)));
+            digests.add(new Digest(prefix, differing.digest(prefix)));
         }
         return digests.isEmpty() ? null : new Compare(session, digests);
     }
@@ -188,8 +199,8 @@ final class Comparison {
         }
         for (int i = 0; i < Prefix.FANOUT; i++) {
             Prefix child = branch.prefix().child(i);
-            if (tree.digest(child) != branch.children().get(i)) {
-                if (tree.size(child) > DigestTree.MAX_LEAF) {
+            if (differing.digest(child) != branch.children().get(i)) {
+                if (differing.size(child) > DigestTree.MAX_LEAF) {
                     toCompare.push(child);
                 } else {
                     toFetch.add(new Range(child, differing.list(child)));
@@ -212,7 +223,7 @@ final class Comparison {
             }
         }
         boolean nothingToPush =
-                tree.walk(leaf.prefix(), ByteString.EMPTY, entry -> !differing.isLacking(entry, leaf.held()));
+                differing.walk(leaf.prefix(), ByteString.EMPTY, entry -> !differing.isLacking(entry, leaf.held()));
         if (!nothingToPush) {
             toPush.add(new Range(leaf.prefix(), leaf.held()));
         }

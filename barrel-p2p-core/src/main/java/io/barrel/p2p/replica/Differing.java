@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaMessage.Held;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Decides which entries must be sent between two nodes, by comparing what one lists with what the other holds. Of two
@@ -16,14 +17,26 @@ final class Differing {
     private final DigestTree tree;
     private final ReplicaPolicy policy;
 
-    /** For the entries of that tree. */
-    Differing(DigestTree tree, ReplicaPolicy policy) {
+    private final boolean withArchive;
+
+    /** For the entries of that tree, with or without those that are archived. */
+    Differing(DigestTree tree, ReplicaPolicy policy, boolean withArchive) {
         this.tree = tree;
         this.policy = policy;
+        this.withArchive = withArchive;
     }
 
-    DigestTree tree() {
-        return tree;
+    long digest(Prefix prefix) {
+        return tree.digest(prefix, withArchive);
+    }
+
+    int size(Prefix prefix) {
+        return tree.size(prefix, withArchive);
+    }
+
+    /** As {@link DigestTree#walk(Prefix, ByteString, Predicate)}. */
+    boolean walk(Prefix prefix, ByteString after, Predicate<ReplicaEntry> visitor) {
+        return tree.walk(withArchive ? DigestTree.Scope.ALL : DigestTree.Scope.ACTIVE, prefix, after, visitor);
     }
 
     /** Whether an entry of this node must be sent to a node that listed what it holds. */
@@ -39,7 +52,7 @@ final class Differing {
                 superseded |= compare(held.version(), own.version()) > 0;
             }
         }
-        return !superseded || sameKey > 1 || tree.size(Prefix.ofHash(own.keyHash())) > 1;
+        return !superseded || sameKey > 1 || size(Prefix.ofHash(own.keyHash())) > 1;
     }
 
     /** Whether this node needs an entry that another node listed. */
@@ -56,7 +69,7 @@ final class Differing {
     /** The entries below a prefix that has no more than fit into a leaf. */
     List<Held> list(Prefix prefix) {
         List<Held> held = new ArrayList<>();
-        tree.walk(prefix, ByteString.EMPTY, entry -> {
+        walk(prefix, ByteString.EMPTY, entry -> {
             held.add(Held.of(entry));
             return held.size() < DigestTree.MAX_LEAF;
         });
@@ -65,7 +78,7 @@ final class Differing {
 
     private List<ReplicaEntry> ofHash(long keyHash) {
         List<ReplicaEntry> entries = new ArrayList<>(1);
-        tree.walk(Prefix.ofHash(keyHash), ByteString.EMPTY, entries::add);
+        walk(Prefix.ofHash(keyHash), ByteString.EMPTY, entries::add);
         return entries;
     }
 

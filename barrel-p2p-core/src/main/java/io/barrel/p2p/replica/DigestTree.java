@@ -35,11 +35,36 @@ final class DigestTree {
         this.mayExpire = mayExpire;
     }
 
+    /** Which entries a walk visits. */
+    enum Scope {
+        ALL,
+        /** Those that are not archived. */
+        ACTIVE,
+        ARCHIVED,
+        /** Those that may expire, and the others in their leaves. */
+        EXPIRABLE;
+
+        private boolean isEmptyIn(Branch branch) {
+            return switch (this) {
+                case ALL -> false;
+                case ACTIVE -> branch.archived == branch.size;
+                case ARCHIVED -> branch.archived == 0;
+                case EXPIRABLE -> branch.expirable == 0;
+            };
+        }
+
+        private boolean includes(ReplicaEntry entry) {
+            return this == ACTIVE ? !entry.isArchived() : this != ARCHIVED || entry.isArchived();
+        }
+    }
+
     private static final class Branch {
         final Object[] children = new Object[Prefix.FANOUT];
         long digest;
         int size;
         int expirable;
+        long archivedDigest;
+        int archived;
 
         Branch() {
             Arrays.fill(children, EMPTY);
@@ -49,12 +74,20 @@ final class DigestTree {
             digest += entry.hash();
             size++;
             expirable += expires ? 1 : 0;
+            if (entry.isArchived()) {
+                archivedDigest += entry.hash();
+                archived++;
+            }
         }
 
         void subtract(ReplicaEntry entry, boolean expires) {
             digest -= entry.hash();
             size--;
             expirable -= expires ? 1 : 0;
+            if (entry.isArchived()) {
+                archivedDigest -= entry.hash();
+                archived--;
+            }
         }
     }
 
@@ -96,7 +129,7 @@ final class DigestTree {
 
     /** Whether there is no room for another key with this hash: a leaf at the greatest depth cannot split. */
     boolean isFullAt(long keyHash) {
-        return leafOf(keyHash).length >= MAX_LEAF && size(Prefix.ofHash(keyHash)) >= MAX_LEAF;
+        return leafOf(keyHash).length >= MAX_LEAF && size(Prefix.ofHash(keyHash), true) >= MAX_LEAF;
     }
 
     /** Adds an entry. It replaces the present entry of its key, even if that one is greater. */
@@ -197,28 +230,26 @@ final class DigestTree {
      * @return whether the end was reached
      */
     boolean walk(Prefix prefix, ByteString after, Predicate<ReplicaEntry> visitor) {
-        long place = after.isEmpty() ? prefix.bits() : Hashes.ofKey(after);
-        if (prefix.contains(place)) {
-            return walk(new Walk(prefix, place, after, false, visitor), root, 0, true);
-        }
-        boolean allBefore = Long.compareUnsigned(place, prefix.bits()) > 0;
-        return allBefore || walk(prefix, ByteString.EMPTY, visitor);
+        return walk(Scope.ALL, prefix, after, visitor);
     }
 
-    /** As {@link #walk}, over all entries that may expire; also visits the others in their leaves. */
-    boolean walkExpirable(ByteString after, Predicate<ReplicaEntry> visitor) {
-        long place = after.isEmpty() ? 0 : Hashes.ofKey(after);
-        return walk(new Walk(Prefix.ROOT, place, after, true, visitor), root, 0, true);
+    /** As {@link #walk(Prefix, ByteString, Predicate)}, over some of the entries. */
+    boolean walk(Scope scope, Prefix prefix, ByteString after, Predicate<ReplicaEntry> visitor) {
+        long place = after.isEmpty() ? prefix.bits() : Hashes.ofKey(after);
+        if (prefix.contains(place)) {
+            return walk(new Walk(prefix, place, after, scope, visitor), root, 0, true);
+        }
+        boolean allBefore = Long.compareUnsigned(place, prefix.bits()) > 0;
+        return allBefore || walk(scope, prefix, ByteString.EMPTY, visitor);
     }
 
     /** A walk that starts after a place: a hash and a key. */
-    private record Walk(
-            Prefix prefix, long start, ByteString after, boolean expirableOnly, Predicate<ReplicaEntry> visitor) {}
+    private record Walk(Prefix prefix, long start, ByteString after, Scope scope, Predicate<ReplicaEntry> visitor) {}
 
     /** Walks below one node. {@code bounded}: it contains the place to start after, so only a part of it is visited. */
     private static boolean walk(Walk walk, Object node, int depth, boolean bounded) {
         if (node instanceof Branch branch) {
-            if (walk.expirableOnly() && branch.expirable == 0) {
+            if (walk.scope().isEmptyIn(branch)) {
                 return true;
             }
             int first = bounded ? Prefix.childOf(depth, walk.start()) : 0;
@@ -235,6 +266,7 @@ final class DigestTree {
         for (ReplicaEntry entry : (ReplicaEntry[]) node) {
             boolean behind = !bounded || entry.comparePlace(walk.start(), walk.after()) > 0;
             if (behind
+                    && walk.scope().includes(entry)
                     && walk.prefix().contains(entry.keyHash())
                     && !walk.visitor().test(entry)) {
                 return false;
@@ -244,29 +276,33 @@ final class DigestTree {
     }
 
     /** The sum of the hashes of the entries below a prefix. */
-    long digest(Prefix prefix) {
+    long digest(Prefix prefix, boolean withArchive) {
         Object node = nodeAt(prefix);
         if (node instanceof Branch branch) {
-            return branch.digest;
+            return withArchive ? branch.digest : branch.digest - branch.archivedDigest;
         }
         long digest = 0;
         for (ReplicaEntry entry : (ReplicaEntry[]) node) {
-            digest += prefix.contains(entry.keyHash()) ? entry.hash() : 0;
+            digest += counts(entry, prefix, withArchive) ? entry.hash() : 0;
         }
         return digest;
     }
 
     /** How many entries are below a prefix. */
-    int size(Prefix prefix) {
+    int size(Prefix prefix, boolean withArchive) {
         Object node = nodeAt(prefix);
         if (node instanceof Branch branch) {
-            return branch.size;
+            return withArchive ? branch.size : branch.size - branch.archived;
         }
         int size = 0;
         for (ReplicaEntry entry : (ReplicaEntry[]) node) {
-            size += prefix.contains(entry.keyHash()) ? 1 : 0;
+            size += counts(entry, prefix, withArchive) ? 1 : 0;
         }
         return size;
+    }
+
+    private static boolean counts(ReplicaEntry entry, Prefix prefix, boolean withArchive) {
+        return prefix.contains(entry.keyHash()) && (withArchive || !entry.isArchived());
     }
 
     /** The node of a prefix, or the leaf that contains its entries. */

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * node whose stamp is more than {@link ReplicaConfig#maxClockSkew} ahead is refused, before it can advance the clock of
  * this node.
  *
- * <p>A removed key is remembered for {@link ReplicaConfig#tombstoneRetention}, or longer on request
- * ({@link #keepTombstones}), so that a node that missed the removal does not bring the key back.
+ * <p>A removed key leaves a tombstone, so that a node that missed the removal does not bring the key back. It expires,
+ * or is archived if the map is durable, after {@link ReplicaPolicy#activeMillis}, or later on request
+ * ({@link #keepTombstones}).
  *
  * <p>Called on the loop, as {@link Replica}.
  */
@@ -48,21 +49,18 @@ public final class LwwMap {
             HybridClock clock,
             RandomGenerator random,
             Consumer<ReplicaOutput> outputs) {
-        this(config, self, clock, random, outputs, LwwRules.NONE);
-    }
-
-    /** The same with rules for its entries. */
-    LwwMap(
-            ReplicaConfig config,
-            NodeId self,
-            HybridClock clock,
-            RandomGenerator random,
-            Consumer<ReplicaOutput> outputs,
-            LwwRules rules) {
         this.self = self;
         this.clock = clock;
-        this.policy = new LwwPolicy(clock, config.tombstoneRetention(), rules);
+        this.policy = new LwwPolicy(clock, ReplicaPolicy.activeMillis(config), LwwRules.NONE, false);
         this.replica = new Replica(config, policy, random, outputs);
+    }
+
+    /** A map with rules for its entries, which is kept on disk. */
+    LwwMap(ReplicaConfig config, PartPorts ports, SyncPorts sync, LwwRules rules, Consumer<ReplicaOutput> outputs) {
+        this.self = ports.self();
+        this.clock = ports.clock();
+        this.policy = new LwwPolicy(clock, ReplicaPolicy.activeMillis(config), rules, true);
+        this.replica = new Replica(config, policy, new LwwDurableRules(policy, rules), sync, ports.random(), outputs);
     }
 
     /** The node that wrote an entry of such a map, as the entry says. */
@@ -115,14 +113,10 @@ public final class LwwMap {
     }
 
     /**
-     * As {@link #remove}, but the removal is remembered and broadcast even if the key has no value here.
-     *
-     * @throws ReplicaFullException if the key is new and there is no room
+     * As {@link #remove}, but the removal is remembered and broadcast even if the key has no value here. Only
+     * for a durable map, which always has room for it.
      */
     public void writeTombstone(ByteString key, long now) {
-        if (!replica.hasRoomFor(key)) {
-            throw new ReplicaFullException(replica.size());
-        }
         write(key, null, now);
     }
 

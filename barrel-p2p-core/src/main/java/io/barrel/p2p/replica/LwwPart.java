@@ -27,20 +27,21 @@ public abstract class LwwPart implements ReplicatedPart {
             HybridClock clock,
             RandomGenerator random,
             Consumer<PartOutput> outputs) {
-        this(name, config, self, clock, random, outputs, LwwRules.NONE);
+        this.name = name;
+        this.map = new LwwMap(config, self, clock, random, this::carryOut);
+        this.outputs = outputs;
     }
 
-    /** The same with rules for its entries. */
+    /** Creates an empty part with rules for its entries, which is kept on disk. */
     protected LwwPart(
             String name,
             ReplicaConfig config,
-            NodeId self,
-            HybridClock clock,
-            RandomGenerator random,
-            Consumer<PartOutput> outputs,
-            LwwRules rules) {
+            PartPorts ports,
+            SyncPorts sync,
+            LwwRules rules,
+            Consumer<PartOutput> outputs) {
         this.name = name;
-        this.map = new LwwMap(config, self, clock, random, this::carryOut, rules);
+        this.map = new LwwMap(config, ports, sync, rules, this::carryOut);
         this.outputs = outputs;
     }
 

@@ -21,11 +21,14 @@ final class LwwPolicy implements ReplicaPolicy {
     private final HybridClock clock;
     private final long retentionMillis;
     private final LwwRules rules;
+    private final boolean durable;
     private boolean keepTombstones;
 
-    LwwPolicy(HybridClock clock, Duration tombstoneRetention, LwwRules rules) {
+    /** @param durable whether old tombstones are archived instead of expiring */
+    LwwPolicy(HybridClock clock, long retentionMillis, LwwRules rules, boolean durable) {
+        this.durable = durable;
         this.clock = clock;
-        this.retentionMillis = tombstoneRetention.toMillis();
+        this.retentionMillis = retentionMillis;
         this.rules = rules;
     }
 
@@ -48,28 +51,8 @@ final class LwwPolicy implements ReplicaPolicy {
     }
 
     @Override
-    public long wallMillis() {
-        return HybridClock.millis(clock.now());
-    }
-
-    @Override
-    public long writtenAt(ReplicaEntry entry) {
-        return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0));
-    }
-
-    @Override
     public boolean isAhead(ByteString version) {
         return clock.isAhead(ReplicaPolicy.stamp(version, 0));
-    }
-
-    @Override
-    public boolean isRemoval(ReplicaEntry entry) {
-        return entry.isTombstone() || rules.isRemoval(entry);
-    }
-
-    @Override
-    public boolean isKept(ReplicaEntry entry) {
-        return rules.isKept(entry);
     }
 
     @Override
@@ -77,25 +60,18 @@ final class LwwPolicy implements ReplicaPolicy {
         return entry.isTombstone() || rules.mayBeOver(entry);
     }
 
-    /**
-     * Takes the time from the hybrid clock, which is never behind a stamp it has seen: so a wall clock that is behind
-     * does not keep tombstones for longer. A tombstone without a readable dot, which only a defect of this node can
-     * have written, counts as expired.
-     */
     @Override
     public boolean isExpired(ReplicaEntry entry) {
-        if (rules.isOver(entry)) {
-            return true;
-        }
-        if (!entry.isTombstone()) {
-            return false;
-        }
-        try {
-            long stamp = Dot.of(entry.version()).stamp();
-            return clock.isAhead(stamp) || HybridClock.millis(clock.now()) - HybridClock.millis(stamp) > maxAgeMillis();
-        } catch (MalformedInputException e) {
-            return true;
-        }
+        return rules.isOver(entry) || (entry.isTombstone() && (isAhead(entry.version()) || (!durable && isOld(entry))));
+    }
+
+    /**
+     * Whether every running node has had time to learn of a tombstone. Takes the time from the hybrid clock, which is
+     * never behind a stamp it has seen: so a wall clock that is behind does not keep tombstones for longer.
+     */
+    boolean isOld(ReplicaEntry tombstone) {
+        long stamp = ReplicaPolicy.stamp(tombstone.version(), 0);
+        return HybridClock.millis(clock.now()) - HybridClock.millis(stamp) > maxAgeMillis();
     }
 
     private long maxAgeMillis() {

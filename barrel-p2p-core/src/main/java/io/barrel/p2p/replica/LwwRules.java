@@ -1,5 +1,8 @@
 package io.barrel.p2p.replica;
 
+import com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Rules for the entries of an {@link LwwMap} that depend on their keys and values. By default there are none. Called on
  * the loop.
@@ -31,16 +34,23 @@ public interface LwwRules {
         return false;
     }
 
-    /**
-     * Whether an entry has expired and is kept only so that nodes that were away do not bring back an older value.
-     * Tombstones always are.
-     */
-    default boolean isRemoval(ReplicaEntry entry) {
+    /** Whether the value of an entry has ended by itself, long enough ago to be replaced by an archived tombstone. */
+    default boolean hasEnded(ReplicaEntry entry) {
         return false;
     }
 
-    /** Whether entries with that key are kept on disk. Must depend on the key only. */
-    default boolean isKept(ReplicaEntry entry) {
+    /** As {@link DurableRules#clearKey}. */
+    default @Nullable ByteString clearKey(ReplicaEntry entry) {
+        return null;
+    }
+
+    /** As {@link DurableRules#isClear}. */
+    default boolean isClear(ReplicaEntry tombstone) {
+        return false;
+    }
+
+    /** As {@link DurableRules#clearsAny}. */
+    default boolean clearsAny(ReplicaEntry clear) {
         return false;
     }
 }

@@ -33,7 +33,7 @@ final class OwnedPolicy implements ReplicaPolicy {
             Consumer<OwnedEntry> form) {
         this.ports = ports;
         this.clock = ports.clock();
-        this.retentionMillis = config.tombstoneRetention().toMillis();
+        this.retentionMillis = ReplicaPolicy.activeMillis(config);
         this.lives = lives;
         this.decoded = decoded;
         this.form = form;
@@ -56,11 +56,6 @@ final class OwnedPolicy implements ReplicaPolicy {
     public boolean isAhead(ByteString version) {
         return clock.isAhead(ReplicaPolicy.stamp(version, 0))
                 || clock.isAhead(ReplicaPolicy.stamp(version, Long.BYTES));
-    }
-
-    @Override
-    public long writtenAt(ReplicaEntry entry) {
-        return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), Long.BYTES));
     }
 
     /** Any entry may expire, because that depends on its owner. */

@@ -11,6 +11,7 @@ public sealed interface PartInput
                 ReplicaInput.TimerFired,
                 ReplicaInput.Restored,
                 ReplicaInput.KeepAll,
+                SyncInput,
                 PartInput.Told,
                 PartInput.MemberChanged,
                 PartInput.Reincarnated,

@@ -11,6 +11,7 @@ public sealed interface PartOutput
                 ReplicaOutput.Schedule,
                 ReplicaOutput.Cancel,
                 ReplicaOutput.Keep,
+                SyncOutput,
                 PartOutput.Answered,
                 PartOutput.Emit,
                 PartOutput.Notify,

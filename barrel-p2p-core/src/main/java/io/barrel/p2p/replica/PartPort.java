@@ -27,6 +27,16 @@ public interface PartPort {
     }
 
     /**
+     * Waits until the durable parts are synchronized.
+     *
+     * @param timeoutMillis how long to wait; 0 for as long as it takes
+     * @return completes with whether they are; fails with {@link IllegalStateException} if the node stops
+     */
+    default CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /**
      * A part. Callers may only use what any thread may read.
      *
      * @throws IllegalArgumentException if there is no part with that name

@@ -29,7 +29,10 @@ public final class Replica {
     private final Store store;
     private final AntiEntropy antiEntropy;
     private final Sweeper sweeper;
-    private final Rewriter rewriter;
+    private final @Nullable Durable durable;
+
+    /** What only a replica has that is kept on disk. */
+    private record Durable(DurableStore store, Synchronizer synchronizer, Rewriter rewriter) {}
 
     /**
      * Creates an empty replica without neighbours.
@@ -51,10 +54,27 @@ public final class Replica {
             RandomGenerator random,
             Consumer<ReplicaOutput> outputs,
             int maxEntries) {
-        this.store = new Store(config, policy, outputs, maxEntries);
+        this.store = new Store(policy, outputs, maxEntries);
         this.antiEntropy = new AntiEntropy(config, store, random, outputs);
         this.sweeper = new Sweeper(store, outputs);
-        this.rewriter = new Rewriter(store, outputs);
+        this.durable = null;
+    }
+
+    /** Creates an empty replica that is kept on disk, and is not synchronized. */
+    public Replica(
+            ReplicaConfig config,
+            ReplicaPolicy policy,
+            DurableRules rules,
+            SyncPorts ports,
+            RandomGenerator random,
+            Consumer<ReplicaOutput> outputs) {
+        DurableStore entries = new DurableStore(config, policy, rules, ports, outputs);
+        this.store = entries;
+        this.antiEntropy = new AntiEntropy(config, store, random, outputs);
+        this.sweeper = new Sweeper(store, outputs);
+        Synchronizer synchronizer = new Synchronizer(entries, antiEntropy, ports, random, outputs);
+        antiEntropy.listen(synchronizer);
+        this.durable = new Durable(entries, synchronizer, new Rewriter(entries, outputs));
     }
 
     /**
@@ -64,15 +84,16 @@ public final class Replica {
      * @throws IllegalArgumentException if a {@link ReplicaInput.Put} exceeds the bounds of an entry
      */
     public void handle(ReplicaInput input, long now) {
-        if (!(input instanceof ReplicaInput.Restored)) {
-            store.forgetting().begin(store.hasEarly());
+        if (durable != null) {
+            durable.synchronizer().at(now);
+            handle(durable, input);
         }
         if (input instanceof ReplicaInput.Put put) {
             store.put(put.entry());
         } else if (input instanceof ReplicaInput.Delta delta) {
             store.merge(delta.origin(), delta.entries());
         } else if (input instanceof ReplicaInput.Received received) {
-            antiEntropy.receive(received.from(), received.message(), received.marks(), now);
+            antiEntropy.receive(received.from(), received.message(), received.state(), now);
         } else if (input instanceof ReplicaInput.NeighborUp up) {
             antiEntropy.neighborUp(up.peer(), now);
         } else if (input instanceof ReplicaInput.Consult consult) {
@@ -81,14 +102,79 @@ public final class Replica {
             antiEntropy.neighborDown(down.peer(), now);
         } else if (input instanceof ReplicaInput.TimerFired fired) {
             fire(fired.timer(), now);
-        } else if (input instanceof ReplicaInput.Restored restored) {
-            store.restore(restored.self(), restored.entries());
-        } else if (input instanceof ReplicaInput.KeepAll) {
-            rewriter.begin();
+        } else if (input instanceof ReplicaInput.Restored
+                || input instanceof ReplicaInput.KeepAll
+                || input instanceof SyncInput) {
+            // They concern a durable replica only.
         } else {
             throw new UnhandledCaseException(input);
         }
-        sweeper.arm();
+        sweeper.arm(now);
+        if (durable != null) {
+            durable.synchronizer().settle();
+        }
+    }
+
+    private static void handle(Durable durable, ReplicaInput input) {
+        if (input instanceof SyncInput of) {
+            durable.synchronizer().handle(of);
+        } else if (input instanceof ReplicaInput.NeighborUp up) {
+            durable.synchronizer().neighbourUp(up.peer());
+        } else if (input instanceof ReplicaInput.NeighborDown down) {
+            durable.synchronizer().neighbourDown(down.peer());
+        } else if (input instanceof ReplicaInput.Restored restored) {
+            durable.store().restore(restored.self(), restored.entries());
+        } else if (input instanceof ReplicaInput.KeepAll) {
+            durable.rewriter().begin();
+        } else if (input instanceof ReplicaInput.Put
+                || input instanceof ReplicaInput.Delta
+                || input instanceof ReplicaInput.Received
+                || input instanceof ReplicaInput.Consult
+                || input instanceof ReplicaInput.TimerFired) {
+            // All replicas handle them alike.
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+    }
+
+    private Durable durable() {
+        if (durable == null) {
+            throw new IllegalStateException("this replica is not kept on disk");
+        }
+        return durable;
+    }
+
+    /** The state of a durable replica. Any thread. */
+    public SyncView sync() {
+        return durable().synchronizer().view();
+    }
+
+    /**
+     * Whether a durable replica has what its cluster has. Notices a pause that has just ended, before any input tells of
+     * it.
+     *
+     * @param now monotonic time in milliseconds
+     */
+    public boolean isSynchronized(long now) {
+        Synchronizer synchronizer = durable().synchronizer();
+        synchronizer.at(now);
+        return synchronizer.isSynchronized();
+    }
+
+    /** A durable replica has discarded entries, and is not synchronized until it has compared itself again. */
+    public void resynchronize() {
+        durable().synchronizer().fallBehind();
+        durable().synchronizer().settle();
+    }
+
+    /** Whether the heap for the values of durable replicas has room for this node to write a value of that size. */
+    public boolean fits(ByteString key, int valueBytes) {
+        return durable().store().fits(key, valueBytes);
+    }
+
+    /** How many entries count against {@link #MAX_ENTRIES}: all, or of a durable replica those that are no removals. */
+    public int counted() {
+        return store.counted();
     }
 
     private void fire(ReplicaTimer timer, long now) {
@@ -99,9 +185,15 @@ public final class Replica {
         } else if (timer instanceof ReplicaTimer.SessionTimeout) {
             antiEntropy.timeoutElapsed(now);
         } else if (timer instanceof ReplicaTimer.Sweep) {
-            sweeper.sweep();
+            sweeper.sweep(now);
         } else if (timer instanceof ReplicaTimer.Rewrite) {
-            rewriter.proceed();
+            if (durable != null) {
+                durable.rewriter().proceed();
+            }
+        } else if (timer instanceof ReplicaTimer.Synchronize) {
+            if (durable != null) {
+                durable.synchronizer().tick();
+            }
         } else {
             throw new UnhandledCaseException(timer);
         }
@@ -109,12 +201,12 @@ public final class Replica {
 
     /** Whether there is room for an entry with this key: the key exists, or the replica is not full. */
     public boolean hasRoomFor(ByteString key) {
-        return store.tree().get(key) != null || store.hasRoomAt(Hashes.ofKey(key));
+        return store.tree.get(key) != null || store.hasRoomAt(Hashes.ofKey(key));
     }
 
     /** The entry of a key, which may be a tombstone; null if there is none. */
     public @Nullable ReplicaEntry get(ByteString key) {
-        return store.tree().get(key);
+        return store.tree.get(key);
     }
 
     /**
@@ -122,7 +214,7 @@ public final class Replica {
      * the replica.
      */
     public void forEach(Consumer<ReplicaEntry> visitor) {
-        store.tree().walk(Prefix.ROOT, ByteString.EMPTY, entry -> {
+        store.tree.walk(Prefix.ROOT, ByteString.EMPTY, entry -> {
             visitor.accept(entry);
             return true;
         });
@@ -130,7 +222,7 @@ public final class Replica {
 
     /** How many entries are held, tombstones included. */
     public int size() {
-        return store.tree().size();
+        return store.tree.size();
     }
 
     /**
@@ -138,7 +230,7 @@ public final class Replica {
      * 2^-64.
      */
     public long digest() {
-        return store.tree().digest(Prefix.ROOT);
+        return store.tree.digest(Prefix.ROOT, true);
     }
 
     /**

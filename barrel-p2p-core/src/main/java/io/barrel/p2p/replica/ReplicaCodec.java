@@ -16,6 +16,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Leaf;
 import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
+import io.barrel.p2p.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ReplicaProto;
@@ -42,6 +43,10 @@ public final class ReplicaCodec {
 
     private static final int MAX_WANTED = Chunk.MAX_RANGES * DigestTree.MAX_LEAF;
 
+    /** Nodes of the last release infer removals from what a copy lacks, unless it says that it has missed all time. */
+    private static final ReplicaProto.Gap KNOWS_NOTHING =
+            ReplicaProto.Gap.newBuilder().setTo(ReplicaFrame.MAX_WALL_MILLIS).build();
+
     private ReplicaCodec() {}
 
     /** Encodes a message, to at most {@link #MAX_BYTES} bytes. */
@@ -50,14 +55,10 @@ public final class ReplicaCodec {
         ReplicaProto.ReplicaMessage.Builder to = ReplicaProto.ReplicaMessage.newBuilder()
                 .setReplica(frame.replica())
                 .setSession(message.session())
-                .setWallClock(frame.wallMillis())
-                .setTogether(frame.marks().together())
-                .setFloor(frame.marks().floor());
-        for (Gap gap : frame.marks().gaps()) {
-            to.addGaps(ReplicaProto.Gap.newBuilder()
-                    .setTogether(gap.together())
-                    .setFrom(gap.from())
-                    .setTo(gap.to()));
+                .setWallClock(frame.wallMillis());
+        CopyState state = frame.state();
+        if (state != null) {
+            to.setState(encode(state)).addGaps(KNOWS_NOTHING);
         }
         if (message instanceof Compare compare) {
             to.setCompare(encode(compare));
@@ -73,6 +74,12 @@ public final class ReplicaCodec {
             to.setPush(entries);
         } else if (message instanceof Pushed) {
             to.setPushed(ReplicaProto.Pushed.getDefaultInstance());
+        } else if (message instanceof ReplicaMessage.Flush) {
+            to.setFlush(ReplicaProto.Flush.getDefaultInstance());
+        } else if (message instanceof ReplicaMessage.Flushed flushed) {
+            to.setFlushed(ReplicaProto.Flushed.newBuilder()
+                    .setStored(flushed.receipt() == Receipt.STORED)
+                    .setLeaving(flushed.receipt() == Receipt.LEAVING));
         } else if (message instanceof Declined declined) {
             to.setDeclined(
                     ReplicaProto.Declined.newBuilder().setWhat(declined.what()).setRefusal(declined.refusal()));
@@ -80,6 +87,17 @@ public final class ReplicaCodec {
             throw new UnhandledCaseException(message);
         }
         return to.build().toByteString().asReadOnlyByteBuffer();
+    }
+
+    private static ReplicaProto.CopyState.Builder encode(CopyState state) {
+        return ReplicaProto.CopyState.newBuilder()
+                .setLineage(state.lineage())
+                .setLineageSince(state.lineageSince())
+                .setHorizon(state.horizon())
+                .setDistance(state.distance())
+                .setFull(state.full())
+                .setEntries(state.entries())
+                .setWithArchive(state.withArchive());
     }
 
     private static ReplicaProto.Compare.Builder encode(Compare compare) {
@@ -146,8 +164,10 @@ public final class ReplicaCodec {
     }
 
     private static ReplicaProto.ReplicaEntry encode(ReplicaEntry entry) {
-        ReplicaProto.ReplicaEntry.Builder to =
-                ReplicaProto.ReplicaEntry.newBuilder().setKey(entry.key()).setVersion(entry.version());
+        ReplicaProto.ReplicaEntry.Builder to = ReplicaProto.ReplicaEntry.newBuilder()
+                .setKey(entry.key())
+                .setVersion(entry.version())
+                .setArchived(entry.isArchived());
         ByteString value = entry.value();
         return (value == null ? to : to.setValue(value)).build();
     }
@@ -181,14 +201,22 @@ public final class ReplicaCodec {
                         from.getReplica(),
                         message,
                         from.getWallClock(),
-                        new Marks(from.getTogether(), from.getFloor(), gaps(from.getGapsList()))));
+                        from.hasState() ? decode(from.getState()) : null));
     }
 
-    private static List<Gap> gaps(List<ReplicaProto.Gap> from) {
-        Bounds.atMost("gaps", from.size(), Gap.MOST);
-        return from.stream()
-                .map(gap -> new Gap(gap.getTogether(), gap.getFrom(), gap.getTo()))
-                .toList();
+    private static CopyState decode(ReplicaProto.CopyState from) {
+        return new CopyState(
+                from.getLineage(),
+                from.getLineageSince(),
+                from.getHorizon(),
+                from.getDistance(),
+                from.getFull(),
+                from.getEntries(),
+                from.getWithArchive());
+    }
+
+    private static Receipt receipt(ReplicaProto.Flushed from) {
+        return from.getStored() ? Receipt.STORED : from.getLeaving() ? Receipt.LEAVING : Receipt.REFUSED;
     }
 
     private static @Nullable ReplicaMessage message(ReplicaProto.ReplicaMessage from) {
@@ -203,6 +231,8 @@ public final class ReplicaCodec {
                 yield new Push(session, chunk(from.getPush().getEntriesList()));
             }
             case PUSHED -> new Pushed(session);
+            case FLUSH -> new ReplicaMessage.Flush(session);
+            case FLUSHED -> new ReplicaMessage.Flushed(session, receipt(from.getFlushed()));
             case DECLINED -> {
                 ReplicaProto.Declined declined = from.getDeclined();
                 Bounds.atMost(
@@ -305,8 +335,9 @@ public final class ReplicaCodec {
             atLeastOne("bytes of a version", entry.getVersion().size());
             Bounds.atMost("bytes of a version", entry.getVersion().size(), ReplicaEntry.MAX_VERSION);
             Bounds.atMost("bytes of a value", entry.getValue().size(), ReplicaEntry.MAX_VALUE);
-            entries.add(
-                    new ReplicaEntry(entry.getKey(), entry.getVersion(), entry.hasValue() ? entry.getValue() : null));
+            ReplicaEntry read =
+                    new ReplicaEntry(entry.getKey(), entry.getVersion(), entry.hasValue() ? entry.getValue() : null);
+            entries.add(entry.getArchived() ? read.archived() : read);
         }
         return entries;
     }

@@ -9,13 +9,14 @@ import java.time.Duration;
  *
  * @param antiEntropyPeriod time between two comparisons with a random neighbour, ± 25 %; 1 s to 1 h
  * @param maxClockSkew how far a stamp of another node may be ahead of the clock here; 1 s to 1 h
- * @param tombstoneRetention how long a removed key is remembered at least; 1 min to 7 days
+ * @param tombstoneRetention how long the tombstone of a removed key or a finished reminder is kept, unless there are too
+ *     many; 1 min to 365 days. A node that was down for longer copies maps and reminders afresh
  */
 public record ReplicaConfig(Duration antiEntropyPeriod, Duration maxClockSkew, Duration tombstoneRetention) {
 
     /** The defaults that docs/reference/configuration.md lists. */
     public static final ReplicaConfig DEFAULT =
-            new ReplicaConfig(Duration.ofSeconds(30), Duration.ofMinutes(1), Duration.ofHours(1));
+            new ReplicaConfig(Duration.ofSeconds(30), Duration.ofMinutes(1), Duration.ofDays(10));
 
     /**
      * Checks the bounds.
@@ -25,7 +26,7 @@ public record ReplicaConfig(Duration antiEntropyPeriod, Duration maxClockSkew, D
     public ReplicaConfig {
         Check.range("replica.anti-entropy-period", antiEntropyPeriod, Duration.ofSeconds(1), Duration.ofHours(1));
         Check.range("replica.max-clock-skew", maxClockSkew, Duration.ofSeconds(1), Duration.ofHours(1));
-        Check.range("replica.tombstone-retention", tombstoneRetention, Duration.ofMinutes(1), Duration.ofDays(7));
+        Check.range("replica.tombstone-retention", tombstoneRetention, Duration.ofMinutes(1), Duration.ofDays(365));
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

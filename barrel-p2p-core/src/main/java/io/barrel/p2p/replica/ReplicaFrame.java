@@ -2,6 +2,7 @@ package io.barrel.p2p.replica;
 
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message, and the replica it belongs to: a frame of protocol 4.
@@ -9,9 +10,13 @@ import java.nio.charset.StandardCharsets;
  * @param replica the name of the replica, the same on every node; 1 to {@link #MAX_NAME} bytes of UTF-8
  * @param message the message
  * @param wallMillis the time of the sender's wall clock, in milliseconds since 1970; 0 if it is not stated
- * @param marks what it tells of its copy; {@link Marks#NONE} if that makes no sense
+ * @param state what it tells of its copy; null if nothing
  */
-public record ReplicaFrame(String replica, ReplicaMessage message, long wallMillis, Marks marks) {
+public record ReplicaFrame(
+        String replica,
+        ReplicaMessage message,
+        long wallMillis,
+        @Nullable CopyState state) {
 
     /** The longest name of a replica, in bytes. */
     public static final int MAX_NAME = 64;
@@ -31,27 +36,16 @@ public record ReplicaFrame(String replica, ReplicaMessage message, long wallMill
                     "the name of a replica must have 1 to " + MAX_NAME + " bytes, this one has " + length);
         }
         wallMillis = time(wallMillis);
-        marks = isSound(marks) ? marks : Marks.NONE;
     }
 
-    private static boolean isSound(Marks marks) {
-        return time(marks.together()) == marks.together()
-                && time(marks.floor()) == marks.floor()
-                && marks.gaps().size() <= Gap.MOST
-                && marks.gaps().stream().allMatch(ReplicaFrame::isSound);
-    }
-
-    private static boolean isSound(Gap gap) {
-        return time(gap.together()) == gap.together() && time(gap.from()) == gap.from() && time(gap.to()) > gap.from();
-    }
-
-    private static long time(long millis) {
+    /** A time that another node has told; 0 if it makes no sense. */
+    static long time(long millis) {
         return millis < 0 || millis > MAX_WALL_MILLIS ? 0 : millis;
     }
 
     /** A frame with the time, which tells nothing of the copy. */
     public ReplicaFrame(String replica, ReplicaMessage message, long wallMillis) {
-        this(replica, message, wallMillis, Marks.NONE);
+        this(replica, message, wallMillis, null);
     }
 
     /** A frame without the time. */

@@ -2,9 +2,20 @@ package io.barrel.p2p.replica;
 
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An event that a replica handles. */
-public sealed interface ReplicaInput {
+public sealed interface ReplicaInput
+        permits ReplicaInput.Put,
+                ReplicaInput.Delta,
+                ReplicaInput.Received,
+                ReplicaInput.NeighborUp,
+                ReplicaInput.Consult,
+                ReplicaInput.NeighborDown,
+                ReplicaInput.Restored,
+                ReplicaInput.KeepAll,
+                ReplicaInput.TimerFired,
+                SyncInput {
 
     /** This node writes. The entry is broadcast if it wins over the present one, and ignored otherwise. */
     record Put(ReplicaEntry entry) implements ReplicaInput {}
@@ -13,11 +24,12 @@ public sealed interface ReplicaInput {
     record Delta(NodeId origin, List<ReplicaEntry> entries) implements ReplicaInput, PartInput {}
 
     /** A message of a peer arrived over its link, with what it tells of its copy. */
-    record Received(NodeId from, ReplicaMessage message, Marks marks) implements ReplicaInput, PartInput {
+    record Received(
+            NodeId from, ReplicaMessage message, @Nullable CopyState state) implements ReplicaInput, PartInput {
 
         /** A message that tells nothing of the copy. */
         public Received(NodeId from, ReplicaMessage message) {
-            this(from, message, Marks.NONE);
+            this(from, message, null);
         }
     }
 

@@ -74,6 +74,24 @@ public sealed interface ReplicaMessage {
     /** Answers {@link Push}: the next one may be sent. */
     record Pushed(long session) implements ReplicaMessage {}
 
+    /** The last request of a node that stops: asks the receiver to store what it got in this comparison. */
+    record Flush(long session) implements ReplicaMessage {}
+
+    /** Answers {@link Flush}. */
+    record Flushed(long session, Receipt receipt) implements ReplicaMessage {}
+
+    /** What became of the entries that a node has handed over, from the worst to the best. */
+    enum Receipt {
+        /** The peer has no room for them, or its disk fails. */
+        REFUSED,
+        /** The peer stops as well. */
+        LEAVING,
+        /** The peer has them, but is of a release that does not tell more. */
+        RECEIVED,
+        /** They are on the disk of the peer, which stays. */
+        STORED
+    }
+
     /**
      * An entry that the receiver sent was refused. Neither a request nor an answer; it is for the receiver's log.
      *

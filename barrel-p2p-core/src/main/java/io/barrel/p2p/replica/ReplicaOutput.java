@@ -8,7 +8,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An action that a replica asks for. */
-public sealed interface ReplicaOutput {
+public sealed interface ReplicaOutput
+        permits ReplicaOutput.Broadcast,
+                ReplicaOutput.SendTo,
+                ReplicaOutput.Schedule,
+                ReplicaOutput.Cancel,
+                ReplicaOutput.Changed,
+                ReplicaOutput.Keep,
+                ReplicaOutput.Refused,
+                SyncOutput {
 
     /** Broadcast entries that were written on this node. */
     record Broadcast(List<ReplicaEntry> entries) implements ReplicaOutput, PartOutput {
@@ -38,7 +46,8 @@ public sealed interface ReplicaOutput {
     }
 
     /** Send a message over the link to a peer, with what is to be told of this copy; dropped if there is none. */
-    record SendTo(NodeId to, ReplicaMessage message, Marks marks) implements ReplicaOutput, PartOutput {}
+    record SendTo(
+            NodeId to, ReplicaMessage message, @Nullable CopyState state) implements ReplicaOutput, PartOutput {}
 
     /** Fire a timer after a delay, replacing the same timer if it is set. */
     record Schedule(ReplicaTimer timer, long delayMillis) implements ReplicaOutput, PartOutput {}
@@ -55,7 +64,7 @@ public sealed interface ReplicaOutput {
     record Changed(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) implements ReplicaOutput {}
 
     /**
-     * Write an entry to disk, or delete it there. Only for entries for which {@link ReplicaPolicy#isKept} is true.
+     * Write an entry to disk, or delete it there. Only of a durable replica.
      *
      * @param entry the entry now; null if it is to be deleted
      * @param isNew whether the disk has no entry with that key

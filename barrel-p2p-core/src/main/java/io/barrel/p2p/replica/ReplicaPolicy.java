@@ -37,29 +37,11 @@ public interface ReplicaPolicy {
     }
 
     /**
-     * The time of day in milliseconds since 1970, by which {@link #writtenAt} is; 0 if removals never expire. By
-     * default 0.
+     * How long a replica that is in memory only keeps a tombstone, and a durable one before it archives it: an hour, or
+     * the retention if that is shorter. All releases must agree on it, or their comparisons find differences.
      */
-    default long wallMillis() {
-        return 0;
-    }
-
-    /** When an entry was written, in milliseconds since 1970; 0 if it does not say so. By default 0. */
-    default long writtenAt(ReplicaEntry entry) {
-        return 0;
-    }
-
-    /** Whether an entry only says that something was removed. By default true for tombstones. */
-    default boolean isRemoval(ReplicaEntry entry) {
-        return entry.isTombstone();
-    }
-
-    /**
-     * Whether an entry is kept on disk too, so that it is there again after all nodes have stopped. Must depend on the
-     * entry's key only. By default false.
-     */
-    default boolean isKept(ReplicaEntry entry) {
-        return false;
+    static long activeMillis(ReplicaConfig config) {
+        return Math.min(config.tombstoneRetention().toMillis(), 3_600_000);
     }
 
     /**

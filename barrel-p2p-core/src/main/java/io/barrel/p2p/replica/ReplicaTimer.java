@@ -17,4 +17,7 @@ public sealed interface ReplicaTimer {
 
     /** Time to write the next entries to a disk that has lost them. */
     record Rewrite() implements ReplicaTimer {}
+
+    /** Time to check whether a durable replica is synchronized, and to record that the node runs. */
+    record Synchronize() implements ReplicaTimer {}
 }

@@ -11,11 +11,11 @@ final class Rewriter {
 
     private static final int SLICE = 1_024;
 
-    private final Store store;
+    private final DurableStore store;
     private final Consumer<ReplicaOutput> outputs;
     private ByteString cursor = ByteString.EMPTY;
 
-    Rewriter(Store store, Consumer<ReplicaOutput> outputs) {
+    Rewriter(DurableStore store, Consumer<ReplicaOutput> outputs) {
         this.store = store;
         this.outputs = outputs;
     }
@@ -23,20 +23,21 @@ final class Rewriter {
     /** Writes the first slice. */
     void begin() {
         cursor = ByteString.EMPTY;
-        store.forgetting().lost();
+        store.history().lost();
         proceed();
     }
 
     /** Writes the next slice. */
     void proceed() {
         int[] written = {0};
-        boolean finished = store.tree().walk(Prefix.ROOT, cursor, entry -> {
-            store.keep(entry);
+        boolean finished = store.tree.walk(Prefix.ROOT, cursor, entry -> {
+            store.history().keeping();
+            outputs.accept(new ReplicaOutput.Keep(entry.key(), entry));
             cursor = entry.key();
             return ++written[0] < SLICE;
         });
         if (finished) {
-            store.forgetting().rewritten();
+            store.history().rewritten();
         } else {
             outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.Rewrite(), PAUSE_MILLIS));
         }

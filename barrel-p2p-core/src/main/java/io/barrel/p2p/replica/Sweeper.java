@@ -5,16 +5,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Removes what has expired, and accepts entries from the disk whose time has come: once a minute, in slices, and only
- * while there are such entries.
- */
+/** Goes over the entries that may expire: once a minute, in slices, and only while there are such entries. */
 final class Sweeper {
 
     private static final long PERIOD_MILLIS = 60_000;
 
     /** Time between two slices of a sweep, in which the loop can do other work. */
     private static final long PAUSE_MILLIS = 10;
+
+    /** The same while a bound is exceeded. */
+    private static final long URGENT_PAUSE_MILLIS = 1;
+
+    /** The shortest time between two sweeps. */
+    private static final long REST_MILLIS = 250;
 
     private static final int SLICE = 1_024;
 
@@ -23,54 +26,47 @@ final class Sweeper {
     private ByteString cursor = ByteString.EMPTY;
     private boolean armed;
 
+    /** Whether the sweep that is under way, or for which the timer is set, is an urgent one. */
+    private boolean urgent;
+
+    private long endedAt = -REST_MILLIS;
+
     Sweeper(Store store, Consumer<ReplicaOutput> outputs) {
         this.store = store;
         this.outputs = outputs;
     }
 
     /** Sets the timer if there may be something to do and it is not set. */
-    void arm() {
-        if (!armed && (store.tree().expirable() > 0 || store.hasEarly())) {
+    void arm(long now) {
+        if (!urgent && store.isSweepUrgent()) {
+            urgent = true;
+            schedule(Math.max(0, Math.min(REST_MILLIS, endedAt + REST_MILLIS - now)));
+        } else if (!armed && store.needsSweep()) {
             schedule(PERIOD_MILLIS);
         }
     }
 
-    void sweep() {
-        armed = false;
-        if (store.restoreEarly(SLICE)) {
-            schedule(PAUSE_MILLIS);
-            return;
-        }
+    void sweep(long now) {
         if (cursor.isEmpty()) {
-            store.removals().begin();
+            store.beginSweep();
         }
-        Slice slice = new Slice();
-        boolean finished = store.tree().walkExpirable(cursor, slice::look);
-        cursor = finished ? ByteString.EMPTY : slice.last;
+        List<ReplicaEntry> slice = new ArrayList<>();
+        boolean finished = store.tree.walk(
+                DigestTree.Scope.EXPIRABLE, Prefix.ROOT, cursor, entry -> slice.add(entry) && slice.size() < SLICE);
+        cursor = finished ? ByteString.EMPTY : slice.get(slice.size() - 1).key();
+        store.sweep(slice);
         if (finished) {
-            store.removals().counted();
+            store.endSweep();
+            armed = false;
+            urgent = false;
+            endedAt = now;
         } else {
-            schedule(PAUSE_MILLIS);
+            schedule(urgent ? URGENT_PAUSE_MILLIS : PAUSE_MILLIS);
         }
-        slice.expired.forEach(store::expire);
     }
 
     private void schedule(long delayMillis) {
         armed = true;
         outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.Sweep(), delayMillis));
-    }
-
-    private final class Slice {
-        final List<ReplicaEntry> expired = new ArrayList<>();
-        ByteString last = ByteString.EMPTY;
-        int looked;
-
-        boolean look(ReplicaEntry entry) {
-            last = entry.key();
-            if (store.isExpired(entry) || store.removals().isTooMany(entry)) {
-                expired.add(entry);
-            }
-            return ++looked < SLICE;
-        }
     }
 }

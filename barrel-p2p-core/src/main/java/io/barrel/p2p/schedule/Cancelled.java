@@ -6,6 +6,12 @@ public enum Cancelled {
     WAITING,
     /** A handler was at work, and goes on. It does not come again, even if the handler fails. */
     RUNNING,
-    /** There was none with that name, or it had come for the last time. */
-    NOT_FOUND
+    /**
+     * This node knew none with that name, or it had come for the last time. One that another node has scheduled a
+     * moment ago is cancelled all the same.
+     */
+    NOT_FOUND,
+
+    /** This node is not synchronized, and knew none with that name. If other nodes have one, it is cancelled. */
+    UNKNOWN
 }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ final class Entries implements JobBook {
     private final String topic;
     private final PartPorts ports;
     private final long maxSkewMillis;
-    private final Knowledge knowledge;
+    private final BooleanSupplier isSynchronized;
     private final ToLongFunction<JobState> keptMillis;
     private final Consumer<ReplicaEntry> writes;
     private final Map<String, ScheduleEntry> entries = new ConcurrentHashMap<>();
@@ -46,13 +47,13 @@ final class Entries implements JobBook {
             String topic,
             PartPorts ports,
             long maxSkewMillis,
-            Knowledge knowledge,
+            BooleanSupplier isSynchronized,
             ToLongFunction<JobState> keptMillis,
             Consumer<ReplicaEntry> writes) {
         this.topic = topic;
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
-        this.knowledge = knowledge;
+        this.isSynchronized = isSynchronized;
         this.keptMillis = keptMillis;
         this.writes = writes;
     }
@@ -122,6 +123,11 @@ final class Entries implements JobBook {
         put(name, ports.clock().now(), 0, state);
     }
 
+    /** Cancels a reminder as of a stamp, whether or not this node knows it; 0 for now. */
+    void cancel(String name, long revision) {
+        put(name, revision == 0 ? ports.clock().now() : revision, 0, JobState.CANCELLED);
+    }
+
     private void put(String name, long revision, int step, JobState state) {
         long kept = keptMillis.applyAsLong(state);
         long forgottenFrom = kept == 0 ? 0 : wall() + kept;
@@ -150,17 +156,7 @@ final class Entries implements JobBook {
     }
 
     @Override
-    public boolean isComplete() {
-        return knowledge.isComplete();
-    }
-
-    @Override
-    public boolean isOld() {
-        return knowledge.isOld();
-    }
-
-    @Override
-    public boolean isCompared() {
-        return knowledge.isCompared();
+    public boolean isSynchronized() {
+        return isSynchronized.getAsBoolean();
     }
 }

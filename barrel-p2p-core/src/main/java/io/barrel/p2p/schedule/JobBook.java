@@ -5,7 +5,4 @@ interface JobBook extends TaskBook {
 
     /** Writes a new definition. It wins over every entry that other nodes write before they hear of it. */
     void declare(String name, JobState state);
-
-    /** Whether this node has compared its entries with those of another node. */
-    boolean isCompared();
 }

@@ -37,6 +37,7 @@ final class JobKeeper {
     private final Progress progress;
     private final Map<String, OwnJob> jobs = new TreeMap<>();
     private boolean retiring;
+    private boolean suspended;
     private long now;
 
     JobKeeper(
@@ -96,6 +97,15 @@ final class JobKeeper {
         jobs.values().forEach(this::quit);
     }
 
+    /** Leaves the jobs to other nodes while this one cannot hold their state. Returns the jobs of this node. */
+    Set<String> suspend(boolean isSuspended) {
+        suspended = isSuspended;
+        if (suspended) {
+            jobs.values().forEach(this::quit);
+        }
+        return jobs.keySet();
+    }
+
     /** The jobs whose seat this node holds. */
     Set<String> held() {
         Set<String> held = new LinkedHashSet<>();
@@ -107,7 +117,7 @@ final class JobKeeper {
     void review(String name) {
         progress.settle(book.entry(name));
         OwnJob job = jobs.get(name);
-        if (job != null && !retiring) {
+        if (job != null && !retiring && !suspended) {
             takePart(job);
             if (job.held) {
                 progress.lookAfter(job);
@@ -120,15 +130,14 @@ final class JobKeeper {
         JobState state = entry == null ? null : entry.state();
         boolean same = state == null || state.declaration().equals(job.declaration);
         if (state != null && !same && !job.said) {
-            // Who holds the seat has looked for others before.
-            if (book.isComplete() && (job.held || !book.isOld())) {
+            if (book.isSynchronized()) {
                 redeclare(job, state);
                 same = true;
             } else {
                 agenda.add(job.name, now + Progress.SOON_MILLIS);
             }
         }
-        job.said |= state != null && same && book.isCompared();
+        job.said |= state != null && same && book.isSynchronized();
         if (state == null || same || !job.said) {
             job.aloneSince = Long.MAX_VALUE;
             enter(job);
@@ -146,7 +155,7 @@ final class JobKeeper {
             job.aloneSince = Long.MAX_VALUE;
         } else if (job.aloneSince == Long.MAX_VALUE) {
             job.aloneSince = now;
-        } else if (now - job.aloneSince >= ALONE_MILLIS) {
+        } else if (now - job.aloneSince >= ALONE_MILLIS && book.isSynchronized()) {
             redeclare(job, state);
             enter(job);
             return;

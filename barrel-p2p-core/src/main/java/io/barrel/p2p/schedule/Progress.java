@@ -174,8 +174,7 @@ final class Progress {
     void lookAfter(Task task) {
         ScheduleEntry entry = book.entry(task.name);
         JobState state = entry == null ? null : entry.state();
-        boolean paused = !pulse.isFresh(now, wall());
-        if (paused || ((entry == null || book.isOld()) && !book.isComplete())) {
+        if (!isCurrent()) {
             // Others may have taken over, or know more.
             agenda.add(task.name, now + SOON_MILLIS);
         } else if (entry == null) {
@@ -186,6 +185,10 @@ final class Progress {
             keep(entry, state);
             await(task, state);
         }
+    }
+
+    private boolean isCurrent() {
+        return pulse.isFresh(now, wall()) && book.isSynchronized();
     }
 
     private void await(Task task, JobState state) {
@@ -300,7 +303,7 @@ final class Progress {
         String name = task.name;
         answered(task);
         ScheduleEntry entry = book.entry(name);
-        if (!Objects.equals(entry, question.about())) {
+        if (!Objects.equals(entry, question.about()) || !isCurrent()) {
             return;
         }
         JobState state = entry == null ? JobState.begin(task.declaration) : entry.state();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,20 @@ sealed interface ReminderCommand extends Command {
         }
     }
 
-    /** Removes a reminder. */
-    record Cancel(String topic, String name) implements ReminderCommand {}
+    /**
+     * Removes a reminder, whether or not this node knows it.
+     *
+     * @param revision the stamp as of which it is removed; 0 for now
+     */
+    record Cancel(String topic, String name, long revision) implements ReminderCommand {
+
+        /** The answer if this node did not know a reminder to come. */
+        static final Answer UNKNOWN = new Answer(Answer.Outcome.DONE, "this node knew no such reminder");
+
+        Cancel(String topic, String name) {
+            this(topic, name, 0);
+        }
+    }
 
     /** Has a reminder come at once. */
     record Hurry(String topic, String name) implements ReminderCommand {}

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +31,7 @@ final class ReminderKeeper {
 
     private final PartPorts ports;
     private final long maxSkewMillis;
-    private final Knowledge knowledge;
+    private final BooleanSupplier isSynchronized;
     private final ClaimView claims;
     private final Threads threads;
     private final Consumer<ReplicaEntry> writes;
@@ -45,18 +47,22 @@ final class ReminderKeeper {
     private int pending;
 
     private boolean retiring;
+    private boolean suspended;
+
+    /** The topics for which this node has a handler. */
+    private final Set<String> handled = new TreeSet<>();
 
     ReminderKeeper(
             PartPorts ports,
             long maxSkewMillis,
-            Knowledge knowledge,
+            BooleanSupplier isSynchronized,
             ClaimView claims,
             Threads threads,
             Consumer<ReplicaEntry> writes,
             Consumer<PartOutput> outputs) {
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
-        this.knowledge = knowledge;
+        this.isSynchronized = isSynchronized;
         this.claims = claims;
         this.threads = threads;
         this.writes = writes;
@@ -86,7 +92,8 @@ final class ReminderKeeper {
 
     private ReminderTopic topic(String name) {
         return topics.computeIfAbsent(name, key -> {
-            Entries entries = new Entries(name, ports, maxSkewMillis, knowledge, ReminderTopic::keptMillis, writes);
+            Entries entries =
+                    new Entries(name, ports, maxSkewMillis, isSynchronized, ReminderTopic::keptMillis, writes);
             view.show(name, entries.all());
             ReminderTopic topic = new ReminderTopic(
                     name,
@@ -127,7 +134,8 @@ final class ReminderKeeper {
         }
     }
 
-    private static int count(@Nullable JobState state) {
+    /** 1 for a reminder that is to come or was given up, otherwise 0. */
+    static int count(@Nullable JobState state) {
         return state == null || ReminderTopic.keptMillis(state) != 0 ? 0 : 1;
     }
 
@@ -135,7 +143,7 @@ final class ReminderKeeper {
         outputs.accept(new PartOutput.Emit(event));
     }
 
-    /** All nodes forget an entry. */
+    /** An entry is archived, or set aside. */
     void forget(ScheduleEntry entry) {
         ReminderTopic topic = topic(entry.topic());
         ScheduleEntry held = topic.entries().entry(entry.name());
@@ -184,19 +192,39 @@ final class ReminderKeeper {
         topics.values().forEach(ReminderTopic::quit);
     }
 
+    /** Leaves the reminders to other nodes while this one cannot hold them all. */
+    void suspend(boolean isSuspended) {
+        suspended = isSuspended;
+        if (suspended) {
+            topics.values().forEach(ReminderTopic::quit);
+        } else if (!retiring) {
+            handled.forEach(name -> topic(name).handle());
+        }
+    }
+
+    /** Whether a topic is one too many. Those that have only removals do not count. */
+    private boolean isOneTooMany(String name) {
+        if (topics.size() < Reminders.MAX_TOPICS) {
+            return false;
+        }
+        ReminderTopic known = topics.get(name);
+        return (known == null || !known.isInUse())
+                && topics.values().stream().filter(ReminderTopic::isInUse).count() >= Reminders.MAX_TOPICS;
+    }
+
     Answer tell(ReminderCommand command) {
-        if (command instanceof ReminderCommand.Set
-                && !topics.containsKey(command.topic())
-                && topics.size() >= Reminders.MAX_TOPICS) {
+        if (command instanceof ReminderCommand.Set && isOneTooMany(command.topic())) {
             return Answer.full("the cluster has " + Reminders.MAX_TOPICS
                     + " topics, which is the maximum; what differs from reminder to reminder belongs in the name");
         }
         ReminderTopic topic = topic(command.topic());
         if (command instanceof ReminderCommand.Handle) {
-            if (!retiring) {
+            handled.add(command.topic());
+            if (!retiring && !suspended) {
                 topic.handle();
             }
         } else if (command instanceof ReminderCommand.Quit) {
+            handled.remove(command.topic());
             topic.quit();
         } else if (command instanceof ReminderCommand.Set set) {
             ScheduleEntry held = topic.entries().entry(set.name());
@@ -205,7 +233,7 @@ final class ReminderKeeper {
             }
             topic.entries().declare(set.name(), set.state());
         } else if (command instanceof ReminderCommand.Cancel cancel) {
-            return change(topic, cancel.name(), JobState.CANCELLED);
+            return cancel(topic.entries(), cancel);
         } else if (command instanceof ReminderCommand.Hurry hurry) {
             ScheduleEntry held = topic.entries().entry(hurry.name());
             JobState state = held == null ? null : held.state();
@@ -221,6 +249,15 @@ final class ReminderKeeper {
             throw new UnhandledCaseException(command);
         }
         return Answer.DONE;
+    }
+
+    private static Answer cancel(Entries entries, ReminderCommand.Cancel cancel) {
+        ScheduleEntry held = entries.entry(cancel.name());
+        boolean known = held != null
+                && count(held.state()) != 0
+                && (cancel.revision() == 0 || held.revision() < cancel.revision());
+        entries.cancel(cancel.name(), cancel.revision());
+        return known ? Answer.DONE : ReminderCommand.Cancel.UNKNOWN;
     }
 
     private static Answer change(ReminderTopic topic, String name, @Nullable JobState state) {

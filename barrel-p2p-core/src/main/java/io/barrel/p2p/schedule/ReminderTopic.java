@@ -30,10 +30,10 @@ final class ReminderTopic {
     /** The names of the groups whose participants handle a topic. */
     static final GroupNames NAMES = new GroupNames("reminder:", "a topic", Reminders.MAX_TOPIC);
 
-    /** How long all nodes remember that a reminder has come for the last time. */
+    /** How long after a reminder has come for the last time it is archived. */
     static final long DONE_MILLIS = 600_000;
 
-    /** How long they remember that it was cancelled. */
+    /** How long after it was cancelled. */
     static final long CANCELLED_MILLIS = 3_600_000;
 
     /** How long a node that cannot read a recurrence leaves its topic to others. */
@@ -75,6 +75,9 @@ final class ReminderTopic {
 
     /** How many reminders are to come, or run. */
     private int awaited;
+
+    /** The same with those that were given up. */
+    private int pending;
 
     /** Those whose handlers are at work on any node. */
     private final Set<String> running = new HashSet<>();
@@ -147,6 +150,11 @@ final class ReminderTopic {
         return !handled && entries.all().isEmpty() && runs.underWay() == 0;
     }
 
+    /** Whether it has a handler here, or reminders that are to come or were given up. */
+    boolean isInUse() {
+        return handled || pending > 0;
+    }
+
     /** This node has a handler. */
     void handle() {
         if (!handled) {
@@ -197,6 +205,7 @@ final class ReminderTopic {
     /** The state of a reminder was replaced. It is null before the first one, and after the last one. */
     void replaced(String reminder, @Nullable JobState before, @Nullable JobState after) {
         awaited += count(after) - count(before);
+        pending += ReminderKeeper.count(after) - ReminderKeeper.count(before);
         if (after != null && after.runner() != null) {
             running.add(reminder);
         } else {

@@ -45,7 +45,9 @@ public interface Reminders {
     CompletionStage<Void> schedule(String topic, String name, Reminder reminder);
 
     /**
-     * Removes a reminder. It does not come any more, whatever the node that looks after it writes at the same time.
+     * Removes a reminder. It does not come any more, whatever the node that looks after it writes at the same time,
+     * and even if this node has not received it yet. A node that does not know the reminder and is not
+     * {@linkplain io.barrel.p2p.store.Synchronization synchronized} waits up to 3 s for that first.
      *
      * @return completes when that is on the disk of this node, and on its way to the others; fails as {@link #schedule}
      */
@@ -54,11 +56,15 @@ public interface Reminders {
     /**
      * Has a reminder come at once. One that was given up comes again; of one that repeats, the next time stays as it is.
      *
-     * @return completes with false if there is none to come, or its handler is at work; fails as {@link #schedule}
+     * @return completes with false if there is none to come, or its handler is at work; fails as {@link #schedule},
+     *     and with {@link IllegalStateException} if this node does not know it and is not synchronized within 3 s
      */
     CompletionStage<Boolean> comeNow(String topic, String name);
 
-    /** A reminder, as this node knows it; empty if there is none, and while this node is stopped. */
+    /**
+     * A reminder, as this node knows it; empty if there is none, and while this node is stopped. A thread sees its own
+     * {@link #schedule} and {@link #cancel} at once.
+     */
     Optional<ReminderStatus> find(String topic, String name);
 
     /** The reminders of a topic, ordered by name. */

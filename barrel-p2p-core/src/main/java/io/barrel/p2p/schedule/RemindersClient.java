@@ -3,12 +3,15 @@ package io.barrel.p2p.schedule;
 import io.barrel.p2p.claim.ClaimPort;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.GroupView.Participant;
+import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.replica.PendingWrites;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Comparator;
@@ -34,6 +37,10 @@ public final class RemindersClient implements Reminders {
 
     private static final Logger log = LoggerFactory.getLogger(RemindersClient.class);
 
+    /** How long a node waits to be synchronized before it answers for a reminder that it does not know. */
+    private static final long SYNC_MILLIS = 3_000;
+
+    private final PendingWrites<String, JobState> pending = new PendingWrites<>();
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Claims claims;
     private final Executor jobs;
@@ -71,9 +78,12 @@ public final class RemindersClient implements Reminders {
         ReminderNames.check(topic, name);
         reminder.recurrence().ifPresent(recurrence -> read(recurrence.text()));
         String what = "schedule the reminder " + name;
-        return change(what, topic, node -> new ReminderCommand.Set(topic, name, reminder.state(node.wallMillis())))
-                .thenCompose(done -> {
-                    if (!done) {
+        return change(what, topic, node -> {
+                    JobState state = reminder.state(node.wallMillis());
+                    return pending.add(topic, name, state, node.tell(new ReminderCommand.Set(topic, name, state)));
+                })
+                .thenCompose(answer -> {
+                    if (answer.outcome() != Answer.Outcome.DONE) {
                         throw new IllegalStateException("This node could not " + what + "; see its log");
                     }
                     return reminder.isOnTwoNodes() ? copy(topic, name) : CompletableFuture.completedFuture(null);
@@ -92,51 +102,105 @@ public final class RemindersClient implements Reminders {
     public CompletionStage<Cancelled> cancel(String topic, String name) {
         ReminderNames.check(topic, name);
         JobState before = state(topic, name);
-        return change("cancel the reminder " + name, topic, node -> new ReminderCommand.Cancel(topic, name))
-                .thenApply(done -> {
-                    if (!done) {
-                        return Cancelled.NOT_FOUND;
+        String what = "cancel the reminder " + name;
+        boolean[] sure = {true};
+        return change(
+                        what,
+                        topic,
+                        node -> pending.add(topic, name, JobState.CANCELLED, cancel(node, topic, name, sure)))
+                .thenApply(answer -> {
+                    if (answer.outcome() != Answer.Outcome.DONE) {
+                        throw new IllegalStateException("This node could not " + what + "; see its log");
+                    }
+                    if (answer.equals(ReminderCommand.Cancel.UNKNOWN)) {
+                        return sure[0] ? Cancelled.NOT_FOUND : Cancelled.UNKNOWN;
                     }
                     return before != null && before.runner() != null ? Cancelled.RUNNING : Cancelled.WAITING;
                 });
     }
 
+    /** A cancellation that has to wait keeps the time of its call, so that what is scheduled meanwhile stays. */
+    private CompletableFuture<Answer> cancel(ClaimPort node, String topic, String name, boolean[] sure) {
+        if (canAnswer(node, topic, name)) {
+            return node.tell(new ReminderCommand.Cancel(topic, name));
+        }
+        long revision = HybridClock.stamp(node.wallMillis()) - 1;
+        return node.awaitSynchronized(SYNC_MILLIS).thenCompose(isSynchronized -> {
+            sure[0] = isSynchronized;
+            return node.tell(new ReminderCommand.Cancel(topic, name, revision));
+        });
+    }
+
+    /** Whether this node is synchronized, or knows of a reminder. */
+    private boolean canAnswer(ClaimPort node, String topic, String name) {
+        return replica(node).sync().phase() == SyncView.Phase.SYNCHRONIZED || state(topic, name) != null;
+    }
+
+    private static ScheduleReplica replica(ClaimPort node) {
+        return node.part(ScheduleReplica.NAME, ScheduleReplica.class);
+    }
+
     @Override
     public CompletionStage<Boolean> comeNow(String topic, String name) {
         ReminderNames.check(topic, name);
-        return change("have the reminder " + name + " come", topic, node -> new ReminderCommand.Hurry(topic, name));
+        String what = "have the reminder " + name + " come";
+        ReminderCommand hurry = new ReminderCommand.Hurry(topic, name);
+        return change(
+                        what,
+                        topic,
+                        node -> canAnswer(node, topic, name)
+                                ? node.tell(hurry)
+                                : node.awaitSynchronized(SYNC_MILLIS).thenCompose(isSynchronized -> {
+                                    if (!canAnswer(node, topic, name)) {
+                                        throw new IllegalStateException("Cannot " + what
+                                                + ": this node is not synchronized yet; try again later");
+                                    }
+                                    return node.tell(hurry);
+                                }))
+                .thenApply(answer -> answer.outcome() == Answer.Outcome.DONE);
     }
 
-    /** Completes with whether it was carried out, once that is on disk. */
-    private CompletableFuture<Boolean> change(String what, String topic, Function<ClaimPort, ReminderCommand> command) {
+    /** Completes with the answer to a command, once what it has changed is on disk. */
+    private CompletableFuture<Answer> change(
+            String what, String topic, Function<ClaimPort, CompletableFuture<Answer>> command) {
         ClaimPort node = running.get().orElse(null);
         if (node == null) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(notRunning.cannotUnheard(what + " of the topic " + topic)));
         }
-        return node.tell(command.apply(node)).thenCompose(answer -> {
+        return command.apply(node).thenCompose(answer -> {
             if (answer.outcome() == Answer.Outcome.FULL) {
                 throw new RemindersFullException("Cannot " + what + " of the topic " + topic + ": " + answer.detail());
             }
+            if (answer.equals(Answer.STOPPING)) {
+                throw new IllegalStateException("Cannot " + what + " of the topic " + topic + ": " + answer.detail());
+            }
             return answer.outcome() == Answer.Outcome.DONE
-                    ? node.stored(ScheduleReplica.NAME).thenApply(stored -> true)
-                    : CompletableFuture.completedFuture(false);
+                    ? node.stored(ScheduleReplica.NAME).thenApply(stored -> answer)
+                    : CompletableFuture.completedFuture(answer);
         });
     }
 
     private Optional<ReminderView> view() {
-        return running.get()
-                .map(node ->
-                        node.part(ScheduleReplica.NAME, ScheduleReplica.class).reminders());
+        return running.get().map(node -> replica(node).reminders());
     }
 
     private @Nullable JobState state(String topic, String name) {
-        return view().map(view -> view.get(topic, name)).orElse(null);
+        PendingWrites.Write<JobState> own = pending.get(topic, name);
+        return view().map(view -> own == null ? view.get(topic, name) : own.value())
+                .orElse(null);
     }
 
     @Override
     public Optional<ReminderStatus> find(String topic, String name) {
-        return Optional.ofNullable(state(topic, name)).flatMap(state -> status(topic, name, state));
+        JobState state = state(topic, name);
+        if (state == null
+                && running.get()
+                        .filter(node -> !replica(node).sync().hasBeenSynchronized())
+                        .isPresent()) {
+            notRunning.notSynchronized("tell whether the topic " + topic + " lacks a reminder");
+        }
+        return status(topic, name, state);
     }
 
     private Optional<ReminderStatus> status(String topic, String name, @Nullable JobState state) {
@@ -223,6 +287,7 @@ public final class RemindersClient implements Reminders {
 
     /** The node has started. */
     public void started() {
+        pending.clear();
         topics.keySet().forEach(topic -> tell(new ReminderCommand.Handle(topic)));
     }
 

@@ -34,6 +34,8 @@ final class ScheduleCodec {
     private static final char SEPARATOR = 0;
     private static final int NUMBERS = Long.BYTES + Integer.BYTES;
 
+    private static final ByteString JOB_PREFIX = key("");
+
     private ScheduleCodec() {}
 
     /** The key of a job. */
@@ -61,6 +63,11 @@ final class ScheduleCodec {
                         .setRuns(entry.runs())
                         .build()
                         .toByteString());
+    }
+
+    /** The size of the value of a reminder in that state, in bytes. */
+    static int size(JobState state) {
+        return value(state).build().getSerializedSize();
     }
 
     private static ReminderValue.Builder value(JobState state) {
@@ -138,7 +145,7 @@ final class ScheduleCodec {
         ByteBuffer numbers = entry.version().asReadOnlyByteBuffer();
         long revision = stamp(numbers.getLong());
         int step = numbers.getInt();
-        NodeId writer = NodeId.of(entry.version().substring(NUMBERS).toStringUtf8());
+        NodeId writer = writer(entry);
         ReminderValue value;
         try {
             CodedInputStream input = bytes.newCodedInput();
@@ -158,6 +165,28 @@ final class ScheduleCodec {
                 number(value.getForgottenFrom()),
                 value.getRuns(),
                 state(value));
+    }
+
+    /** Whether an entry is that of a job. */
+    static boolean isJob(ReplicaEntry entry) {
+        return entry.key().startsWith(JOB_PREFIX);
+    }
+
+    /** Whether a valid entry is the first of its revision. */
+    static boolean isFirstStep(ReplicaEntry entry) {
+        return entry.version().asReadOnlyByteBuffer().slice().getInt(Long.BYTES) == 0;
+    }
+
+    /** The node that wrote an entry whose version is long enough. */
+    static NodeId writer(ReplicaEntry entry) {
+        return NodeId.of(entry.version().substring(NUMBERS).toStringUtf8());
+    }
+
+    /** What is left of a reminder that is over: a cancellation with the same version, which every release can read. */
+    static ReplicaEntry tombstone(ReplicaEntry entry) {
+        ReminderValue value =
+                value(JobState.CANCELLED).setForgottenFrom(forgottenFrom(entry)).build();
+        return new ReplicaEntry(entry.key(), entry.version(), value.toByteString());
     }
 
     /** Writes the last runs of a job. Long errors are cut, for each change of the job takes the runs along. */
@@ -180,7 +209,7 @@ final class ScheduleCodec {
     }
 
     /**
-     * When all nodes forget a valid entry, in milliseconds since 1970; 0 for never. Reads nothing else, because it is
+     * When all nodes forget or archive a valid entry, in milliseconds since 1970; 0 for never. Reads nothing else, because it is
      * asked often.
      */
     static long forgottenFrom(ReplicaEntry entry) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision when its definition was written: a stamp of the writer's clock
  * @param step how often the state has been written since then, unsigned
  * @param writer the node that wrote it last
- * @param forgottenFrom when all nodes forget it, in milliseconds since 1970; 0 for never
+ * @param forgottenFrom when all nodes forget the job or archive the reminder, in milliseconds since 1970; 0 for never
  * @param runs the last runs of the job, for {@link ScheduleCodec#runs(ByteString)}; empty for reminders
  * @param state the state of the job; null if this is not a job, or one that this version does not understand
  */

@@ -3,14 +3,22 @@ package io.barrel.p2p.schedule;
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.ClockSkewException;
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.replica.DurableRules;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** Accepts all well-formed entries, and forgets each entry at the time that it names. */
-final class SchedulePolicy implements ReplicaPolicy {
+/**
+ * Accepts all well-formed entries. At the time that an entry names, a job expires, and a reminder that is over is
+ * archived.
+ */
+final class SchedulePolicy implements ReplicaPolicy, DurableRules {
+
+    /** The heap for the decoded state of a reminder or job, and for its place in the agendas. */
+    private static final int OVERHEAD = 550;
 
     private final HybridClock clock;
     private final LongSupplier wallMillis;
@@ -39,47 +47,55 @@ final class SchedulePolicy implements ReplicaPolicy {
     }
 
     @Override
-    public boolean isKept(ReplicaEntry entry) {
-        return true;
-    }
-
-    @Override
     public boolean mayExpire(ReplicaEntry entry) {
         return ScheduleCodec.forgottenFrom(entry) != 0;
     }
 
+    /** A job needs no tombstone: one that comes back with a node that was away expires there, too. */
     @Override
     public boolean isExpired(ReplicaEntry entry) {
+        return ScheduleCodec.isJob(entry) && isPast(entry);
+    }
+
+    private boolean isPast(ReplicaEntry entry) {
         long from = ScheduleCodec.forgottenFrom(entry);
         return from != 0 && wallMillis.getAsLong() > from;
-    }
-
-    @Override
-    public long wallMillis() {
-        return wallMillis.getAsLong();
-    }
-
-    /** Only known of reminders: a job that comes back with a node that was away does no harm. */
-    @Override
-    public long writtenAt(ReplicaEntry entry) {
-        ScheduleEntry of = ScheduleCodec.decode(entry);
-        if (of.topic().equals(ScheduleCodec.JOBS)) {
-            return 0;
-        }
-        long written = HybridClock.millis(of.revision());
-        return isCancelled(of) || of.forgottenFrom() == 0
-                ? written
-                : Math.max(written, of.forgottenFrom() - ReminderTopic.DONE_MILLIS);
-    }
-
-    private static boolean isCancelled(ScheduleEntry entry) {
-        return JobState.CANCELLED.equals(entry.state());
     }
 
     /** Whether a reminder does not come again. */
     @Override
     public boolean isRemoval(ReplicaEntry entry) {
-        ScheduleEntry of = ScheduleCodec.decode(entry);
-        return of.forgottenFrom() != 0 && !of.topic().equals(ScheduleCodec.JOBS);
+        return !ScheduleCodec.isJob(entry) && ScheduleCodec.forgottenFrom(entry) != 0;
+    }
+
+    /** A cancellation is a new revision. A reminder that has come ends with a later step of the revision that set it. */
+    @Override
+    public long changedAt(ReplicaEntry entry) {
+        if (ScheduleCodec.isJob(entry)) {
+            return 0;
+        }
+        long declared = HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0));
+        long from = ScheduleCodec.isFirstStep(entry) ? 0 : ScheduleCodec.forgottenFrom(entry);
+        return Math.max(declared, from - ReminderTopic.DONE_MILLIS);
+    }
+
+    @Override
+    public NodeId writer(ReplicaEntry entry) {
+        return ScheduleCodec.writer(entry);
+    }
+
+    @Override
+    public boolean isToArchive(ReplicaEntry entry) {
+        return !ScheduleCodec.isJob(entry) && isPast(entry);
+    }
+
+    @Override
+    public ReplicaEntry tombstone(ReplicaEntry entry) {
+        return ScheduleCodec.tombstone(entry);
+    }
+
+    @Override
+    public int overhead(ReplicaEntry entry) {
+        return OVERHEAD + entry.key().size();
     }
 }

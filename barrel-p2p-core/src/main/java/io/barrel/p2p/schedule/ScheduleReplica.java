@@ -9,6 +9,7 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.PartOutput;
@@ -18,7 +19,8 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
-import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.replica.SyncPorts;
+import io.barrel.p2p.replica.SyncView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@link #view} may be called from any thread, everything else only on the loop.
  */
-public final class ScheduleReplica implements ReplicatedPart {
+public final class ScheduleReplica implements DurablePart {
 
     /** Its name as a part of a node. */
     public static final String NAME = "barrel_p2p:reminders";
@@ -43,7 +45,7 @@ public final class ScheduleReplica implements ReplicatedPart {
 
     private final Consumer<PartOutput> outputs;
     private final Replica replica;
-    private final Knowledge knowledge;
+
     private final Entries jobs;
     private final Set<String> changed = new LinkedHashSet<>();
     private final ScheduleView view = new ScheduleView();
@@ -55,18 +57,19 @@ public final class ScheduleReplica implements ReplicatedPart {
     private final Retirement retirement;
     private long now;
     private long wakeAt = Long.MAX_VALUE;
+    private boolean suspended;
 
     /** Creates a replica that knows no jobs and no reminders yet. */
     public ScheduleReplica(
             ScheduleConfig config,
             ReplicaConfig replica,
             PartPorts ports,
+            SyncPorts sync,
             ClaimView claims,
             Consumer<PartOutput> outputs) {
         this.outputs = outputs;
-        this.replica = new Replica(
-                replica, new SchedulePolicy(ports.clock(), ports.wallMillis()), ports.random(), this::carryOut);
-        this.knowledge = new Knowledge(this.replica);
+        SchedulePolicy policy = new SchedulePolicy(ports.clock(), ports.wallMillis());
+        this.replica = new Replica(replica, policy, policy, sync, ports.random(), this::carryOut);
         this.retirement = new Retirement(config.stopTimeout().toMillis());
         long maxSkewMillis = replica.maxClockSkew().toMillis();
         Threads threads = new Threads(config.threads());
@@ -74,13 +77,23 @@ public final class ScheduleReplica implements ReplicatedPart {
                 ScheduleCodec.JOBS,
                 ports,
                 maxSkewMillis,
-                knowledge,
+                this::isSynchronized,
                 state -> KEPT_MILLIS + Entries.MARGIN_MILLIS,
                 this::put);
         this.runs = new OwnRuns(threads);
         this.attendance = new Attendance(claims, JobKeeper.NAMES);
         this.keeper = new JobKeeper(ports, maxSkewMillis, jobs, claims, runs, agenda, outputs);
-        this.reminders = new ReminderKeeper(ports, maxSkewMillis, knowledge, claims, threads, this::put, outputs);
+        this.reminders =
+                new ReminderKeeper(ports, maxSkewMillis, this::isSynchronized, claims, threads, this::put, outputs);
+    }
+
+    private boolean isSynchronized() {
+        return replica.isSynchronized(now);
+    }
+
+    @Override
+    public SyncView sync() {
+        return replica.sync();
     }
 
     private void put(ReplicaEntry entry) {
@@ -121,18 +134,9 @@ public final class ScheduleReplica implements ReplicatedPart {
     public void handle(PartInput input, long when) {
         now = when;
         keeper.at(when);
-        knowledge.at(when);
+
         reminders.at(when);
-        if (input instanceof ReplicaInput.NeighborUp up) {
-            knowledge.neighbourUp(up.peer());
-            replica.handle(up, now);
-        } else if (input instanceof ReplicaInput.NeighborDown down) {
-            knowledge.neighbourDown(down.peer());
-            replica.handle(down, now);
-        } else if (input instanceof ReplicaInput.Restored restored) {
-            knowledge.restored();
-            replica.handle(restored, now);
-        } else if (input instanceof ReplicaInput of) {
+        if (input instanceof ReplicaInput of) {
             replica.handle(of, now);
         } else if (input instanceof PartInput.Told told) {
             outputs.accept(new PartOutput.Answered(told.command(), tell(told.command())));
@@ -147,9 +151,15 @@ public final class ScheduleReplica implements ReplicatedPart {
         } else if (input instanceof PartInput.Woken) {
             wakeAt = Long.MAX_VALUE;
         } else if (input instanceof PartInput.Leaving || input instanceof PartInput.KeepTombstones) {
-            // Claims hand the seats over, and entries are never deleted, so there are no tombstones to keep.
+            // Claims hand the seats over, and each entry says itself when it is archived.
         } else {
             throw new UnhandledCaseException(input);
+        }
+        if (suspended != (sync().phase() == SyncView.Phase.FULL)) {
+            // Otherwise it would keep seats whose jobs and reminders it never runs.
+            suspended = !suspended;
+            changed.addAll(keeper.suspend(suspended));
+            reminders.suspend(suspended);
         }
         review();
         wake();
@@ -170,7 +180,7 @@ public final class ScheduleReplica implements ReplicatedPart {
         if (reincarnated.setBack()) {
             // Entries from the future are replaced by what other nodes know. If none knows the job, it starts again.
             jobs.fromTheFuture().forEach(this::discard);
-            knowledge.startOver();
+            replica.resynchronize();
         }
         keeper.progress().reincarnated(reincarnated.incarnation());
         reminders.reincarnated(reincarnated.incarnation(), reincarnated.setBack());
@@ -182,6 +192,9 @@ public final class ScheduleReplica implements ReplicatedPart {
     }
 
     private Answer tell(Command command) {
+        if (command instanceof ReminderCommand.Set set && !fits(set)) {
+            return Answer.full(sync().memory().full());
+        }
         if (command instanceof ReminderCommand of) {
             return reminders.tell(of);
         }
@@ -215,6 +228,10 @@ public final class ScheduleReplica implements ReplicatedPart {
             throw new UnhandledCaseException(command);
         }
         return Answer.DONE;
+    }
+
+    private boolean fits(ReminderCommand.Set set) {
+        return replica.fits(ScheduleCodec.key(set.topic(), set.name()), ScheduleCodec.size(set.state()));
     }
 
     /** Whether this node has an entry, or a later one with its key. */
@@ -262,7 +279,7 @@ public final class ScheduleReplica implements ReplicatedPart {
 
     private void carryOut(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Changed changes) {
-            replaced(changes.before(), changes.after());
+            replaced(active(changes.before()), active(changes.after()));
         } else if (output instanceof PartOutput of) {
             outputs.accept(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
@@ -270,6 +287,11 @@ public final class ScheduleReplica implements ReplicatedPart {
         } else {
             throw new UnhandledCaseException(output);
         }
+    }
+
+    /** Archived entries are left to the replica, which needs no more than their bytes. */
+    private static @Nullable ReplicaEntry active(@Nullable ReplicaEntry entry) {
+        return entry == null || entry.isArchived() ? null : entry;
     }
 
     private void replaced(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {

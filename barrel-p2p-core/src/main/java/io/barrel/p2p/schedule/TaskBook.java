@@ -19,8 +19,5 @@ interface TaskBook {
     long reached(String name);
 
     /** Whether this node knows what the others know. Then a job without an entry is a new one. */
-    boolean isComplete();
-
-    /** Whether entries come from the disk of this node and were not compared since: other nodes may know more. */
-    boolean isOld();
+    boolean isSynchronized();
 }

@@ -3,13 +3,16 @@ package io.barrel.p2p.store;
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.loop.Request;
 import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.ReplicaEntry;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * Changes that are written together, the last one of each key, and the requests that wait for them. An entry that is
@@ -21,7 +24,11 @@ final class Batch {
     private final Map<Place, NodeOutput.Keep> changes = new LinkedHashMap<>();
     private final Set<String> parts = new HashSet<>();
     private final List<Request<Void>> requests = new ArrayList<>();
+    private final Deque<Aside> toSetAside = new ConcurrentLinkedDeque<>();
     private long bytes;
+
+    /** Entries of a part that go to a file of their own, before the changes delete them. */
+    record Aside(String part, List<ReplicaEntry> entries) {}
 
     private record Place(String part, ByteString key) {}
 
@@ -47,6 +54,12 @@ final class Batch {
     void addAll(Batch later) {
         later.changes.values().forEach(this::add);
         requests.addAll(later.requests);
+        toSetAside.addAll(later.toSetAside);
+    }
+
+    /** What is to be set aside; who has written the first removes it. */
+    Deque<Aside> toSetAside() {
+        return toSetAside;
     }
 
     /** Adds a request that waits for this batch. */
@@ -72,7 +85,7 @@ final class Batch {
     }
 
     boolean isEmpty() {
-        return changes.isEmpty() && requests.isEmpty();
+        return changes.isEmpty() && requests.isEmpty() && toSetAside.isEmpty();
     }
 
     long bytes() {

@@ -9,6 +9,8 @@ import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.transport.Loop;
+import java.nio.file.Path;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -38,6 +40,12 @@ public final class StoreWriter {
 
     /** The time between a failure and the next attempt. */
     static final long RETRY_MILLIS = 1_000;
+
+    /**
+     * A write is acknowledged no sooner than this after it began. Stamps have milliseconds, so what the caller then does
+     * on another node has a later one.
+     */
+    private static final long COMMIT_WAIT_MICROS = 1_000;
 
     /** How many entries a part gets back in one turn of the loop. */
     private static final int PORTION = 512;
@@ -110,6 +118,12 @@ public final class StoreWriter {
         writeSoon();
     }
 
+    /** Has entries written to a file of their own, before the changes that follow. */
+    public void setAside(String part, List<ReplicaEntry> entries) {
+        waiting.toSetAside().add(new Batch.Aside(part, entries));
+        writeSoon();
+    }
+
     /** As {@link io.barrel.p2p.replica.PartPort#stored}. Any thread. */
     public CompletableFuture<Void> stored(String part) {
         return requests.submit(
@@ -163,11 +177,11 @@ public final class StoreWriter {
             next = null;
         }
         Batch batch = waiting;
-        long begun = loop.now();
+        long begun = loop.nowMicros();
         try {
             disk.execute(() -> {
                 Result result = attempt(batch);
-                requests.post(() -> written(batch, result, loop.now() - begun));
+                requests.post(() -> afterCommitWait(batch, result, loop.nowMicros() - begun));
             });
         } catch (RejectedExecutionException e) {
             log.atDebug().log("Nothing more is written: the node stops");
@@ -177,8 +191,34 @@ public final class StoreWriter {
         waiting = new Batch();
     }
 
+    private void afterCommitWait(Batch batch, Result result, long tookMicros) {
+        if (tookMicros < COMMIT_WAIT_MICROS && result.failure() == null && !result.lost() && batch.isAwaited()) {
+            loop.schedule(() -> written(batch, result, 0), 1);
+        } else {
+            written(batch, result, tookMicros / 1_000);
+        }
+    }
+
+    private void setAside(Batch batch) {
+        Deque<Batch.Aside> left = batch.toSetAside();
+        for (Batch.Aside next = left.peek(); next != null; next = left.peek()) {
+            Path file = store.setAside(next.part(), next.entries());
+            left.remove();
+            log.atWarn()
+                    .addKeyValue("filePath", file)
+                    .log(
+                            "This node was down for longer than its cluster keeps tombstones, and has copied its {} afresh."
+                                    + " {} entries that the cluster does not have are now in {}. They were probably"
+                                    + " removed meanwhile; if not, import them from that file",
+                            DurableParts.noun(next.part()),
+                            next.entries().size(),
+                            file);
+        }
+    }
+
     private Result attempt(Batch batch) {
         try {
+            setAside(batch);
             return new Result(!store.write(batch.changes()), null, store.entries(), store.bytes());
         } catch (StoreException e) {
             return Result.of(e);

@@ -10,6 +10,7 @@ import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.FuzzedReplica;
+import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
@@ -51,7 +52,8 @@ class MapsReplicaFuzzTests {
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         PartPorts ports = new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
-        MapsReplica replica = new MapsReplica(ReplicaConfig.DEFAULT, ports, outputs::add);
+        MapsReplica replica =
+                LoneNode.started(new MapsReplica(ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
@@ -50,17 +51,15 @@ class MapsReplicaTests {
 
         Node(String name) {
             this.name = NodeId.of(name);
-            this.replica = new MapsReplica(
-                    ReplicaConfig.DEFAULT,
-                    new PartPorts(
-                            this.name,
-                            LIFE,
-                            new HybridClock(() -> EPOCH + now, Duration.ofMinutes(1)),
-                            () -> EPOCH + now,
-                            () -> false,
-                            roster::get,
-                            new Random(1)),
-                    outputs::add);
+            PartPorts ports = new PartPorts(
+                    this.name,
+                    LIFE,
+                    new HybridClock(() -> EPOCH + now, Duration.ofMinutes(1)),
+                    () -> EPOCH + now,
+                    () -> false,
+                    roster::get,
+                    new Random(1));
+            this.replica = new MapsReplica(ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), outputs::add);
             roster.put(this.name, new Standing(LIFE, true, false));
         }
 
@@ -159,7 +158,7 @@ class MapsReplicaTests {
         Node from = leader;
         Node to = peer;
         for (ReplicaOutput.SendTo sent = from.sent(); sent != null; sent = from.sent()) {
-            to.handle(new ReplicaInput.Received(from.name, sent.message(), sent.marks()));
+            to.handle(new ReplicaInput.Received(from.name, sent.message(), sent.state()));
             Node answering = to;
             to = from;
             from = answering;
@@ -271,7 +270,7 @@ class MapsReplicaTests {
     }
 
     @Test
-    void valueExpiresEverywhereAndIsForgotten() {
+    void valueExpiresEverywhereAndLeavesATombstone() {
         one.put("a", "1", Duration.ofSeconds(10), false);
         other.hear(one);
         pass(Duration.ofSeconds(9));
@@ -283,7 +282,7 @@ class MapsReplicaTests {
         });
         pass(Duration.ofSeconds(1));
         sweep();
-        assertThat(one.replica.map().replica().size()).isZero();
+        assertThat(one.replica.map().replica().counted()).isZero();
     }
 
     @Test
@@ -298,7 +297,7 @@ class MapsReplicaTests {
         assertThat(other.get("a")).isNull();
         pass(Duration.ofMinutes(2));
         sweep();
-        assertThat(one.replica.map().replica().size()).isZero();
+        assertThat(one.replica.map().replica().counted()).isZero();
     }
 
     @Test
@@ -310,10 +309,10 @@ class MapsReplicaTests {
         pass(Duration.ofMinutes(3 * 60 + 59));
         sweep();
         assertThat(one.get("a")).isNull();
-        assertThat(one.replica.map().replica().size()).isOne();
+        assertThat(one.replica.map().replica().counted()).isOne();
         pass(Duration.ofMinutes(2));
         sweep();
-        assertThat(one.replica.map().replica().size()).isZero();
+        assertThat(one.replica.map().replica().counted()).isZero();
     }
 
     @Test
@@ -333,7 +332,7 @@ class MapsReplicaTests {
         assertThat(other.get("desk")).isNull();
         pass(Duration.ofHours(2));
         sweep();
-        assertThat(other.replica.map().replica().size()).isZero();
+        assertThat(other.replica.map().replica().counted()).isZero();
     }
 
     @Test
@@ -351,9 +350,9 @@ class MapsReplicaTests {
         one.handle(new PartInput.MemberChanged(third.name));
         pass(Duration.ofHours(2));
         sweep();
-        assertThat(one.replica.map().replica().size()).isZero();
+        assertThat(one.replica.map().replica().counted()).isZero();
         assertThat(other.get("desk")).isEqualTo("lasting");
-        compare(other, one);
+        compare(one, other);
         assertThat(one.get("desk")).isNull();
         assertThat(other.get("desk")).isNull();
     }

@@ -58,7 +58,7 @@ class DigestTreeTests {
             }
         }
         check(tree, model, random);
-        assertThat(tree.digest(Prefix.ROOT)).isZero();
+        assertThat(tree.digest(Prefix.ROOT, true)).isZero();
     }
 
     private static void check(DigestTree tree, Map<ByteString, ReplicaEntry> model, SplittableRandom random) {
@@ -79,8 +79,8 @@ class DigestTreeTests {
             List<ReplicaEntry> below = sorted.stream()
                     .filter(entry -> asked.contains(entry.keyHash()))
                     .toList();
-            assertThat(tree.size(asked)).isEqualTo(below.size());
-            assertThat(tree.digest(asked))
+            assertThat(tree.size(asked, true)).isEqualTo(below.size());
+            assertThat(tree.digest(asked, true))
                     .isEqualTo(below.stream().mapToLong(ReplicaEntry::hash).sum());
             assertThat(walk(tree, asked, ByteString.EMPTY)).isEqualTo(below);
             ReplicaEntry after = entry("k" + random.nextInt(3_000), 1, "");
@@ -95,9 +95,9 @@ class DigestTreeTests {
     @Property(tries = 50)
     void digestDoesNotTellInWhichOrderEntriesCame(@ForAll long seed, @ForAll @IntRange(max = 500) int count) {
         List<ReplicaEntry> entries = entries(count);
-        long digest = tree(entries).digest(Prefix.ROOT);
+        long digest = tree(entries).digest(Prefix.ROOT, true);
         Collections.shuffle(entries, new Random(seed));
-        assertThat(tree(entries).digest(Prefix.ROOT)).isEqualTo(digest);
+        assertThat(tree(entries).digest(Prefix.ROOT, true)).isEqualTo(digest);
     }
 
     @Test
@@ -115,10 +115,10 @@ class DigestTreeTests {
             Prefix prefix = Prefix.ROOT;
             while (prefix.depth() < Prefix.MAX_DEPTH) {
                 prefix = prefix.child(Prefix.childOf(prefix.depth(), entry.keyHash()));
-                assertThat(shrunk.digest(prefix))
-                        .isEqualTo(grown.digest(prefix))
+                assertThat(shrunk.digest(prefix, true))
+                        .isEqualTo(grown.digest(prefix, true))
                         .isNotZero();
-                assertThat(overwritten.digest(prefix)).isEqualTo(grown.digest(prefix));
+                assertThat(overwritten.digest(prefix, true)).isEqualTo(grown.digest(prefix, true));
             }
         }
     }
@@ -153,7 +153,8 @@ class DigestTreeTests {
         assertThat(tree.size()).isEqualTo(2_000 + colliding.size());
         colliding.forEach(entry -> assertThat(tree.get(entry.key())).isEqualTo(entry));
         colliding.forEach(entry -> assertThat(tree.remove(entry.key())).isEqualTo(entry));
-        assertThat(tree.digest(Prefix.ROOT)).isEqualTo(tree(entries(2_000)).digest(Prefix.ROOT));
+        assertThat(tree.digest(Prefix.ROOT, true))
+                .isEqualTo(tree(entries(2_000)).digest(Prefix.ROOT, true));
     }
 
     @Test
@@ -175,7 +176,8 @@ class DigestTreeTests {
         DigestTree tree = tree(entries(10_000));
         tree.put(Net.tombstone("gone", 1));
         List<ReplicaEntry> seen = new ArrayList<>();
-        assertThat(tree.walkExpirable(ByteString.EMPTY, seen::add)).isTrue();
+        assertThat(tree.walk(DigestTree.Scope.EXPIRABLE, Prefix.ROOT, ByteString.EMPTY, seen::add))
+                .isTrue();
         assertThat(seen).hasSizeLessThanOrEqualTo(16 * DigestTree.MAX_LEAF).contains(Net.tombstone("gone", 1));
     }
 
@@ -197,5 +199,23 @@ class DigestTreeTests {
             entries.add(entry("key" + i, 1, "value" + i));
         }
         return entries;
+    }
+
+    @Test
+    void withoutItsArchiveATreeIsLikeOneThatLacksTheseEntries() {
+        List<ReplicaEntry> entries = entries(2_000);
+        DigestTree tree = tree(entries);
+        entries.subList(20, 2_000).forEach(entry -> tree.put(entry.archived()));
+        DigestTree active = tree(entries.subList(0, 20));
+
+        for (Prefix prefix : List.of(
+                Prefix.ROOT, Prefix.ROOT.child(3), Prefix.ROOT.child(3).child(1).child(7))) {
+            assertThat(tree.digest(prefix, false)).isEqualTo(active.digest(prefix, true));
+            assertThat(tree.size(prefix, false)).isEqualTo(active.size(prefix, true));
+            assertThat(tree.digest(prefix, true)).isEqualTo(tree(entries).digest(prefix, true));
+        }
+        List<ReplicaEntry> seen = new ArrayList<>();
+        tree.walk(DigestTree.Scope.ACTIVE, Prefix.ROOT, ByteString.EMPTY, seen::add);
+        assertThat(seen).containsExactlyInAnyOrderElementsOf(entries.subList(0, 20));
     }
 }

@@ -28,7 +28,8 @@ public final class FuzzedReplica {
             new ReplicaTimer.Spread(),
             new ReplicaTimer.SessionTimeout(),
             new ReplicaTimer.Sweep(),
-            new ReplicaTimer.Rewrite());
+            new ReplicaTimer.Rewrite(),
+            new ReplicaTimer.Synchronize());
 
     private final FuzzedRandom random;
     private final Supplier<ReplicaEntry> entry;

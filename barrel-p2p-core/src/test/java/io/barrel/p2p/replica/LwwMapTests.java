@@ -414,7 +414,7 @@ class LwwMapTests {
         HybridClock clock = new HybridClock(() -> EPOCH + net.now, Duration.ofMinutes(1));
         Replica replica = new Replica(
                 ReplicaConfig.DEFAULT,
-                new LwwPolicy(clock, Duration.ofDays(1), LwwRules.NONE),
+                new LwwPolicy(clock, Duration.ofDays(1).toMillis(), LwwRules.NONE, false),
                 new SplittableRandom(1),
                 output -> {},
                 400);

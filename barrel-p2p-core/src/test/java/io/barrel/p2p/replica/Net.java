@@ -2,20 +2,24 @@ package io.barrel.p2p.replica;
 
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Replicas, and what travels between them under virtual time. Every message goes through the codec. */
 final class Net {
@@ -35,18 +39,13 @@ final class Net {
         }
     };
 
-    /** All entries are on the disk of each node, too. */
-    private static final LwwRules ON_DISK = new LwwRules() {
-        @Override
-        public boolean isKept(ReplicaEntry entry) {
-            return true;
-        }
-    };
-
     final Map<NodeId, Node> nodes = new LinkedHashMap<>();
     final List<ReplicaMessage> messages = new ArrayList<>();
     final SplittableRandom random;
     ReplicaConfig config = ReplicaConfig.DEFAULT;
+    long dataBytes = Long.MAX_VALUE / 4;
+    int maxTombstones = SyncPorts.MAX_TOMBSTONES;
+    LwwRules rules = LwwRules.NONE;
     double loss;
     long bytes;
     long now;
@@ -69,21 +68,53 @@ final class Net {
         final List<ReplicaOutput> outputs = new ArrayList<>();
         final Map<ReplicaTimer, Long> timers = new HashMap<>();
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
+        final List<ReplicaEntry> setAside = new ArrayList<>();
+        final Set<NodeId> neighbours = new HashSet<>();
         long skew;
+
+        /** Whether its roster shows other members, though it may have no neighbour. */
+        boolean hasPeers;
+
+        /** Whether it sends no state of its copy, as the last release. */
+        boolean released;
+
         private boolean off;
 
         private Node(String name, boolean lww, ReplicaPolicy policy, int maxEntries) {
-            this(name, lww, policy, maxEntries, LwwRules.NONE);
+            this(name, lww, policy, maxEntries, false);
         }
 
-        private Node(String name, boolean lww, ReplicaPolicy policy, int maxEntries, LwwRules rules) {
+        private Node(String name, boolean lww, ReplicaPolicy policy, int maxEntries, boolean durable) {
             id = node(name);
             clock = new HybridClock(() -> EPOCH + now + skew, Duration.ofMinutes(1));
-            map = new LwwMap(config, id, clock, random.split(), this::act, rules);
+            map = durable ? durableMap() : new LwwMap(config, id, clock, random.split(), this::act);
             replica = lww ? map.replica() : new Replica(config, policy, random.split(), this::act, maxEntries);
         }
 
+        private LwwMap durableMap() {
+            LongSupplier wall = () -> EPOCH + now + skew;
+            PartPorts ports = new PartPorts(id, 1, clock, wall, () -> false, node -> null, random.split());
+            SyncPorts sync = new SyncPorts(
+                    id,
+                    wall,
+                    new Budget(dataBytes, "it is full"),
+                    maxTombstones,
+                    20_000,
+                    () -> !neighbours.isEmpty(),
+                    () -> hasPeers || !neighbours.isEmpty());
+            return new LwwMap(config, ports, sync, rules, this::act);
+        }
+
+        boolean isSynchronized() {
+            return replica.sync().phase() == SyncView.Phase.SYNCHRONIZED;
+        }
+
         void handle(ReplicaInput input) {
+            if (input instanceof ReplicaInput.NeighborUp up) {
+                neighbours.add(up.peer());
+            } else if (input instanceof ReplicaInput.NeighborDown down) {
+                neighbours.remove(down.peer());
+            }
             if (!off) {
                 replica.handle(input, now);
             }
@@ -125,6 +156,12 @@ final class Net {
                 });
             } else if (output instanceof ReplicaOutput.Cancel cancel) {
                 timers.remove(cancel.timer());
+            } else if (output instanceof SyncOutput.TryContacts) {
+                later(now + 1, () -> handle(new SyncInput.ContactsTried(false, false)));
+            } else if (output instanceof SyncOutput.AwaitDisk request) {
+                later(now + 1, () -> handle(new SyncInput.DiskAnswered(request, true)));
+            } else if (output instanceof SyncOutput.SetAside aside) {
+                setAside.addAll(aside.entries());
             } else if (output instanceof ReplicaOutput.Keep keep) {
                 if (keep.entry() == null) {
                     disk.remove(keep.key());
@@ -135,14 +172,15 @@ final class Net {
         }
 
         private void send(ReplicaOutput.SendTo send) {
-            ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("services", send.message(), 0, send.marks()));
+            ByteBuffer encoded = ReplicaCodec.encode(
+                    new ReplicaFrame("services", send.message(), 0, released ? null : send.state()));
             bytes += encoded.remaining();
             messages.add(send.message());
             Node to = nodes.get(send.to());
             if (to != null) {
                 later(now + 1, () -> {
                     ReplicaFrame frame = ReplicaCodec.decode(encoded).orElseThrow();
-                    to.handle(new ReplicaInput.Received(id, frame.message(), frame.marks()));
+                    to.handle(new ReplicaInput.Received(id, frame.message(), to.released ? null : frame.state()));
                 });
             }
         }
@@ -175,14 +213,20 @@ final class Net {
 
     /** The same with a clock that is ahead by that many milliseconds. */
     Node start(String name, Map<ByteString, ReplicaEntry> disk, long skew) {
-        Node started = new Node(name, true, OPEN, Replica.MAX_ENTRIES, ON_DISK);
+        List<Node> others = List.copyOf(nodes.values());
+        Node started = startApart(name, disk, skew);
+        others.forEach(other -> link(started, other));
+        return started;
+    }
+
+    /** Starts a node with a map that is on disk, and without neighbours. */
+    Node startApart(String name, Map<ByteString, ReplicaEntry> disk, long skew) {
+        Node started = new Node(name, true, OPEN, Replica.MAX_ENTRIES, true);
         started.skew = skew;
         started.disk.putAll(disk);
         started.handle(new ReplicaInput.Restored(started.id, List.copyOf(disk.values())));
-        List<Node> others = List.copyOf(nodes.values());
-        add(started);
-        others.forEach(other -> link(started, other));
-        return started;
+        started.handle(new SyncInput.Started());
+        return add(started);
     }
 
     /** Kills a node; its disk remains. */

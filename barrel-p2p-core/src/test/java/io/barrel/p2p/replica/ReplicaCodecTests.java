@@ -21,6 +21,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ReplicaProto;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -62,28 +63,38 @@ class ReplicaCodecTests {
                 new Entries(7, List.of(), List.of(), 0, ByteString.EMPTY),
                 new Push(8, List.of(tombstone("t", 2), entry("k", 3, "value"))),
                 new Pushed(0),
+                new ReplicaMessage.Flush(9),
+                new ReplicaMessage.Flushed(9, ReplicaMessage.Receipt.STORED),
+                new ReplicaMessage.Flushed(9, ReplicaMessage.Receipt.LEAVING),
+                new ReplicaMessage.Flushed(9, ReplicaMessage.Receipt.REFUSED),
                 new Declined(0, "an entry of the roster", "full"));
     }
 
     @Test
-    void whatACopyHasMissedIsToldUnlessItMakesNoSense() {
-        Marks marks = new Marks(7, 5, List.of(new Gap(0, 0, 3), new Gap(2, 4, 6)));
-        assertThat(told(marks)).isEqualTo(marks);
-        assertThat(told(new Marks(7, 5, List.of(new Gap(0, 3, 3))))).isEqualTo(Marks.NONE);
-        assertThat(told(new Marks(-7, 5, List.of()))).isEqualTo(Marks.NONE);
-        ReplicaProto.ReplicaMessage.Builder tooMany = ReplicaProto.ReplicaMessage.newBuilder()
-                .setReplica("r")
-                .setPushed(ReplicaProto.Pushed.getDefaultInstance());
-        for (int i = 0; i <= Gap.MOST; i++) {
-            tooMany.addGaps(ReplicaProto.Gap.getDefaultInstance());
-        }
-        refuses(tooMany.build().toByteString().asReadOnlyByteBuffer());
+    void stateOfACopyIsToldWithAGapOverAllTimeForTheLastRelease() throws IOException {
+        CopyState state = new CopyState(-7, 5, 3, 2, true, 11, true);
+        ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1), 0, state));
+
+        assertThat(ReplicaCodec.decode(encoded).orElseThrow().state()).isEqualTo(state);
+        assertThat(ReplicaProto.ReplicaMessage.parseFrom(encoded).getGapsList())
+                .extracting(ReplicaProto.Gap::getTo)
+                .containsExactly(ReplicaFrame.MAX_WALL_MILLIS);
     }
 
-    private static Marks told(Marks marks) {
-        return ReplicaCodec.decode(ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1), 0, marks)))
-                .orElseThrow()
-                .marks();
+    @Test
+    void numbersOfAStateThatMakeNoSenseProveNothing() {
+        assertThat(new CopyState(1, -5, Long.MAX_VALUE, -1, false, -1, false))
+                .isEqualTo(new CopyState(1, 0, 0, CopyState.FAR, false, 0, false));
+    }
+
+    @Test
+    void archivedEntryArrivesAsSuch() {
+        ByteBuffer encoded =
+                ReplicaCodec.encodeEntries(List.of(tombstone("t", 2).archived(), tombstone("u", 2)));
+
+        assertThat(ReplicaCodec.decodeEntries(encoded))
+                .extracting(ReplicaEntry::isArchived)
+                .containsExactly(true, false);
     }
 
     @ParameterizedTest

@@ -121,7 +121,7 @@ class ReplicaFuzzTests {
         Hostile.decoded(() -> Dot.of(version))
                 .ifPresent(dot -> assertThat(dot.toVersion()).isEqualTo(version));
         HybridClock clock = new HybridClock(() -> Net.EPOCH, Duration.ofMinutes(1));
-        LwwPolicy policy = new LwwPolicy(clock, Duration.ofHours(1), LwwRules.NONE);
+        LwwPolicy policy = new LwwPolicy(clock, Duration.ofHours(1).toMillis(), LwwRules.NONE, false);
         ReplicaEntry entry = new ReplicaEntry(Net.bytes("k"), version, null);
         policy.refusal(entry);
         policy.isExpired(entry);

@@ -147,7 +147,7 @@ class StopOfAllTests {
         allHaveWhatIsExpected();
     }
 
-    /** Two of three disks are new. Their nodes run for hours, and forget removals, before the third one starts. */
+    /** Two of three disks are new. Their nodes run for hours, and archive removals, before the third one starts. */
     @Test
     void onlyDiskThatIsLeftIsEnough() {
         List.of("a", "b", "c").forEach(this::start);
@@ -164,7 +164,7 @@ class StopOfAllTests {
         net.run(Duration.ofMinutes(1));
         remove("b", "short");
         net.run(Duration.ofHours(3));
-        assertThat(running("a").replica.size()).isZero();
+        assertThat(running("a").replica.counted()).isZero();
         start("c");
         net.run(Duration.ofMinutes(2));
         allHaveWhatIsExpected();
@@ -195,7 +195,7 @@ class StopOfAllTests {
         running("a").skew = 0;
         net.run(Duration.ofMinutes(2));
         assertThat(running("a").get("alone")).isEqualTo("v");
-        putAndForget("a");
+        putAndRemove("a");
         start("b");
         start("c");
         net.run(Duration.ofMinutes(2));
@@ -219,7 +219,7 @@ class StopOfAllTests {
         start("b");
         net.run(Duration.ofMinutes(2));
         running("a").skew = 0;
-        putAndForget("b");
+        putAndRemove("b");
         start("c");
         start("d");
         net.run(Duration.ofMinutes(2));
@@ -232,8 +232,8 @@ class StopOfAllTests {
                 net.start(name, running(name).disk, Duration.ofHours(-hours).toMillis()));
     }
 
-    /** From then on, a node may take what it lacks for removed. */
-    private void putAndForget(String name) {
+    /** A key comes and goes, and its tombstone is archived. */
+    private void putAndRemove(String name) {
         put(name, "short");
         remove(name, "short");
         net.run(Duration.ofHours(3));

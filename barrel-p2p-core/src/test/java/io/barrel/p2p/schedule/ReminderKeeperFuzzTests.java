@@ -13,6 +13,7 @@ import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.replica.FuzzedReplica;
+import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
@@ -59,12 +60,13 @@ class ReminderKeeperFuzzTests {
         PartPorts ports = new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {});
-        ScheduleReplica replica = new ScheduleReplica(
+        ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),
                 ReplicaConfig.DEFAULT,
                 ports,
+                LoneNode.ports(ports),
                 claims.view(),
-                outputs::add);
+                outputs::add));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
             now += passes;

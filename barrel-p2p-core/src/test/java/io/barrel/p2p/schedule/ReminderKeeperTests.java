@@ -9,6 +9,7 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
@@ -48,8 +49,13 @@ class ReminderKeeperTests {
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {});
-    private final ScheduleReplica replica = new ScheduleReplica(
-            ScheduleConfig.builder().threads(2).build(), ReplicaConfig.DEFAULT, ports, claims.view(), outputs::add);
+    private final ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
+            ScheduleConfig.builder().threads(2).build(),
+            ReplicaConfig.DEFAULT,
+            ports,
+            LoneNode.ports(ports),
+            claims.view(),
+            outputs::add));
 
     private long wall() {
         reads++;

@@ -14,6 +14,7 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
 import io.barrel.p2p.replica.FuzzedReplica;
+import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
@@ -64,12 +65,13 @@ class ScheduleReplicaFuzzTests {
         PartPorts ports = new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {});
-        ScheduleReplica replica = new ScheduleReplica(
+        ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),
                 ReplicaConfig.DEFAULT,
                 ports,
+                LoneNode.ports(ports),
                 claims.view(),
-                outputs::add);
+                outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test;
 
+import java.time.Duration;
 import java.util.Collection;
 
 /** Faults of nodes, and the states in which a node can have them. */
@@ -38,7 +39,7 @@ final class Faults {
         if (node.runs()) {
             node.state(TestNode.State.CRASHED);
             node.place().crash();
-            node.p2p().stop();
+            node.p2p().stop(Duration.ZERO);
         }
     }
 

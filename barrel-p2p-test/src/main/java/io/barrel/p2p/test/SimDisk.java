@@ -1,7 +1,11 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.SyncInput;
+import io.barrel.p2p.replica.SyncOutput;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.test.memory.MemoryStore;
@@ -27,6 +31,7 @@ final class SimDisk {
     private List<NodeOutput.Keep> waiting = new ArrayList<>();
     private List<Runnable> callers = new ArrayList<>();
     private Consumer<NodeOutput.Keep> observer = change -> {};
+    private final List<ReplicaEntry> setAside = new ArrayList<>();
     private double failures;
 
     SimDisk(SimNetwork network, SimNode node) {
@@ -69,6 +74,39 @@ final class SimDisk {
     /** How many entries were written and not deleted. */
     long entries() {
         return store.entries();
+    }
+
+    /** The entries that the node has set aside, in all its incarnations. */
+    List<ReplicaEntry> setAside() {
+        return setAside;
+    }
+
+    /** Carries out what a durable part asks of the disk. */
+    void carryOut(NodeOutput.OfSync of) {
+        if (of.output() instanceof SyncOutput.SetAside aside) {
+            setAside.addAll(aside.entries());
+        } else if (of.output() instanceof SyncOutput.AwaitDisk request) {
+            NodeInput answer = new NodeInput.OfSync(of.part(), new SyncInput.DiskAnswered(request, true));
+            int life = node.incarnation();
+            stored(() -> network.after(
+                    0,
+                    () -> network.reach(node, () -> {
+                        if (node.isUp(life)) {
+                            network.input(node, answer);
+                        }
+                    })));
+        } else if (of.output() instanceof SyncOutput.Report) {
+            // It is for the log.
+        } else {
+            throw new UnhandledCaseException(of.output());
+        }
+    }
+
+    /** The process ends normally, with one last attempt to write. */
+    void close() {
+        if (!waiting.isEmpty()) {
+            write();
+        }
     }
 
     void keep(NodeOutput.Keep change) {

@@ -2,6 +2,8 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipInput.Loss;
+import io.barrel.p2p.node.NodeInput;
+import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -135,6 +137,7 @@ final class SimLinks {
                     () -> network.reach(node, () -> {
                         if (node.isUp(incarnation)) {
                             network.input(node, new MembershipInput.NoContact());
+                            network.input(node, new NodeInput.ContactsTried(choice.isEmpty(), false));
                         }
                     }));
             return;
@@ -175,6 +178,30 @@ final class SimLinks {
                 return;
             }
         }
+    }
+
+    /** Dials all contacts that are not known at once, as a real node nearly does, and joins through one that answers. */
+    void tryContacts(SimNode node, List<SimNode> choice) {
+        NodeMachine machine = node.whole();
+        List<SimNode> unknown = choice.stream()
+                .filter(contact ->
+                        machine != null && !machine.roster().isAlive(contact.id()) && !node.hasMet(contact.id()))
+                .toList();
+        List<SimNode> answering = unknown.stream()
+                .filter(contact -> contact.answers() && paths.connects(node, contact) && !clocksDiffer(node, contact))
+                .toList();
+        if (!answering.isEmpty()) {
+            seekStranger(node, answering);
+            return;
+        }
+        int incarnation = node.incarnation();
+        network.after(
+                unknown.isEmpty() ? 10 : dialTimeout(),
+                () -> network.reach(node, () -> {
+                    if (node.isUp(incarnation)) {
+                        network.input(node, new NodeInput.ContactsTried(false, false));
+                    }
+                }));
     }
 
     /** A dial takes three round trips and leads to a link, or takes longer and leads to none. */

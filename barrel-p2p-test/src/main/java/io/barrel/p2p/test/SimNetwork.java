@@ -38,6 +38,9 @@ final class SimNetwork {
     /** How long a node that stops waits at most for others to know that it leaves, as in production. */
     private static final long FAREWELL = 1_000;
 
+    /** How long its hand-over may take. */
+    private static final long HAND_OVER = 20_000;
+
     private final SplittableRandom random;
     private final EventQueue queue = new EventQueue();
     private final List<SimNode> nodes = new ArrayList<>();
@@ -218,20 +221,43 @@ final class SimNetwork {
         ends.forEach(links::lose);
     }
 
-    /** A node leaves. Its process ends normally when enough others know of it, or half a second later. */
+    /** A node leaves. When enough others know of it, or a second later, it hands its entries over and ends normally. */
     void stop(SimNode node) {
         node.stopWhenParted();
         leave(node);
         int incarnation = node.incarnation();
-        after(FAREWELL, () -> reach(node, () -> end(node, incarnation)));
+        after(FAREWELL, () -> reach(node, () -> handOver(node, incarnation)));
     }
 
     /** Enough others know that the node leaves. */
     void parted(SimNode node) {
         int incarnation = node.incarnation();
         if (node.stopsWhenParted()) {
-            after(0, () -> reach(node, () -> end(node, incarnation)));
+            after(0, () -> reach(node, () -> handOver(node, incarnation)));
         }
+    }
+
+    private void handOver(SimNode node, int incarnation) {
+        if (node.isUp(incarnation) && node.beginsHandOver()) {
+            if (node.whole() == null) {
+                end(node, incarnation);
+            } else {
+                input(node, new NodeInput.HandOver(HAND_OVER));
+            }
+        }
+    }
+
+    /** The hand-over of a node has ended. It writes what waits for its disk, and ends. */
+    void handedOver(SimNode node) {
+        int incarnation = node.incarnation();
+        after(
+                0,
+                () -> reach(node, () -> {
+                    if (node.isUp(incarnation)) {
+                        disk(node).close();
+                        end(node, incarnation);
+                    }
+                }));
     }
 
     private void end(SimNode node, int incarnation) {

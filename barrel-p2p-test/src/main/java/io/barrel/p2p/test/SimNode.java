@@ -38,6 +38,7 @@ final class SimNode {
     private @Nullable List<SimNode> contacts;
     private RevocationBook book;
     private boolean stopping;
+    private boolean handingOver;
     private int incarnation;
     private long stamp;
     private long clockAhead;
@@ -150,6 +151,7 @@ final class SimNode {
         machine = null;
         whole = null;
         stopping = false;
+        handingOver = false;
         links.clear();
         timers.clear();
         dialling.clear();
@@ -160,6 +162,13 @@ final class SimNode {
     /** It ends as soon as enough others know that it leaves. */
     void stopWhenParted() {
         stopping = true;
+    }
+
+    /** Returns true once in each incarnation. */
+    boolean beginsHandOver() {
+        boolean first = !handingOver;
+        handingOver = true;
+        return first;
     }
 
     boolean stopsWhenParted() {

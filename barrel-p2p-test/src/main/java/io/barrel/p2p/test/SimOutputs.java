@@ -97,6 +97,14 @@ final class SimOutputs {
             links.seek(node, network.contactsOf(node), 0);
         } else if (output instanceof NodeOutput.SeekStranger) {
             links.seekStranger(node, network.contactsOf(node));
+        } else if (output instanceof NodeOutput.TryContacts) {
+            links.tryContacts(node, network.contactsOf(node));
+        } else if (output instanceof NodeOutput.OfSync of) {
+            disk(node).carryOut(of);
+            listener.accept(node, output);
+        } else if (output instanceof NodeOutput.HandedOver) {
+            network.handedOver(node);
+            listener.accept(node, output);
         } else if (output instanceof NodeOutput.AdoptIncarnation adopt) {
             node.adopt(adopt.incarnation());
         } else if (output instanceof NodeOutput.SetBack setBack) {

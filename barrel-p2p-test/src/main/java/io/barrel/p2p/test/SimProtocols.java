@@ -7,12 +7,14 @@ import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.GossipStatus;
+import io.barrel.p2p.map.MapsReplica;
 import io.barrel.p2p.messaging.Call;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.LwwMap;
 import io.barrel.p2p.replica.MapPart;
 import io.barrel.p2p.replica.PartNotice;
@@ -20,8 +22,10 @@ import io.barrel.p2p.revocation.RevocationBook;
 import io.barrel.p2p.revocation.Revoke;
 import io.barrel.p2p.revocation.SealedRevocation;
 import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.schedule.ScheduleReplica;
 import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.service.ServiceReplica;
+import io.barrel.p2p.store.DurableParts;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -62,6 +66,12 @@ public final class SimProtocols {
         /** A part has answered a command of the application. */
         default void answered(int node, Command command, Answer answer) {}
 
+        /** A durable part has asked something of the disk, or has something to report. */
+        default void sync(int node, NodeOutput.OfSync output) {}
+
+        /** The hand-over of a node that stops has ended. */
+        default void handedOver(int node, NodeOutput.HandedOver result) {}
+
         /** A node noticed something about clocks. */
         default void clocks(int node, ClockNews news) {}
     }
@@ -97,6 +107,10 @@ public final class SimProtocols {
                 listener.refused(node.index(), refused);
             } else if (output instanceof NodeOutput.Notify notify) {
                 listener.notified(node.index(), notify.notice());
+            } else if (output instanceof NodeOutput.OfSync of) {
+                listener.sync(node.index(), of);
+            } else if (output instanceof NodeOutput.HandedOver result) {
+                listener.handedOver(node.index(), result);
             } else if (output instanceof NodeOutput.OfClocks of) {
                 listener.clocks(node.index(), of.news());
             } else if (output instanceof NodeOutput.Answered answered) {
@@ -226,6 +240,14 @@ public final class SimProtocols {
     /** Who holds which seats, according to a node. */
     public ClaimView claims(int node) {
         return machine(node).part(ClaimReplica.NAME, ClaimReplica.class).view();
+    }
+
+    /** The synchronization of the maps and reminders of a node that is up. */
+    public DurableParts sync(int node) {
+        NodeMachine machine = machine(node);
+        return new DurableParts(
+                machine.part(MapsReplica.NAME, DurablePart.class).sync(),
+                machine.part(ScheduleReplica.NAME, DurablePart.class).sync());
     }
 
     /** A replicated map, as a node knows it. */

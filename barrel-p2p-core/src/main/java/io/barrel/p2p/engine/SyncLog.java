@@ -1,0 +1,124 @@
+package io.barrel.p2p.engine;
+
+import io.barrel.p2p.clock.TimeText;
+import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.SyncNotice;
+import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.store.DurableParts;
+import io.barrel.p2p.store.StoreWriter;
+import io.barrel.p2p.transport.Loop;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Logs what happens to the synchronization and the hand-over of a node. On the loop. */
+final class SyncLog {
+
+    // The documented name of the logger of the store.
+    private static final Logger log = LoggerFactory.getLogger(StoreWriter.class);
+
+    private final NodeId self;
+    private final Loop loop;
+    private final Supplier<DurableParts> parts;
+    private final long startedAt;
+    private SyncView.Phase phase = SyncView.Phase.WAITING;
+
+    /** Whether it is news if the node is synchronized. */
+    private boolean awaited = true;
+
+    SyncLog(NodeId self, Loop loop, Supplier<DurableParts> parts) {
+        this.self = self;
+        this.loop = loop;
+        this.parts = parts;
+        this.startedAt = loop.now();
+    }
+
+    void report(String part, SyncNotice notice) {
+        if (notice instanceof SyncNotice.Changed) {
+            changed(parts.get());
+        } else if (notice instanceof SyncNotice.TimedOut timedOut) {
+            timedOut(DurableParts.noun(part), timedOut);
+        } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .addKeyValue("peer", foreign.peer())
+                    .log(
+                            "The {} of {} ({} entries) and those of this node ({} entries) come from different clusters,"
+                                    + " and are merged. If these are different environments, such as staging and"
+                                    + " production, give each its own cluster-name and cookie",
+                            DurableParts.noun(part),
+                            foreign.peer(),
+                            foreign.theirEntries(),
+                            foreign.entries());
+        } else {
+            throw new UnhandledCaseException(notice);
+        }
+    }
+
+    private void changed(DurableParts now) {
+        SyncView.Phase before = phase;
+        phase = now.phase();
+        if (phase == SyncView.Phase.FULL && before != phase) {
+            awaited = true;
+            log.atError().addKeyValue("node", self).log("{}. It has {}", now.tooLarge(), now.counts());
+        } else if (phase == SyncView.Phase.SYNCHRONIZED && awaited) {
+            awaited = false;
+            log.atLevel(now.sum(SyncView::entries) == 0 ? Level.DEBUG : Level.INFO)
+                    .addKeyValue("node", self)
+                    .log("Synchronized {} after the start: {}", TimeText.of(loop.now() - startedAt), now.counts());
+        }
+    }
+
+    private void timedOut(String what, SyncNotice.TimedOut timedOut) {
+        if (timedOut.offered() == 0) {
+            log.atDebug()
+                    .addKeyValue("node", self)
+                    .log(
+                            "No other node has answered for {}: this one relies on its own {}",
+                            TimeText.of(timedOut.millis()),
+                            what);
+            return;
+        }
+        log.atWarn()
+                .addKeyValue("node", self)
+                .log(
+                        "The node from which this one was copying {} entries of {} is gone, and no other has answered for"
+                                + " {}. This node goes on with {}; the rest follows if a node that has it comes back",
+                        timedOut.offered(),
+                        what,
+                        TimeText.of(timedOut.millis()),
+                        parts.get().counts());
+    }
+
+    void handedOver(NodeOutput.HandedOver result) {
+        String counts = parts.get().counts();
+        switch (result.outcome()) {
+            case EMPTY -> log.atDebug().addKeyValue("node", self).log("There is nothing to hand over");
+            case TAKEN ->
+                log.atInfo()
+                        .addKeyValue("node", self)
+                        .addKeyValue("peer", result.taker())
+                        .log("Handed over to {}: {}", result.taker(), counts);
+            case NOBODY_STAYS ->
+                log.atInfo()
+                        .addKeyValue("node", self)
+                        .log("No other node stays: {} are kept in data directories only", counts);
+            case REFUSED -> failed("the members that stay have no room, or cannot write to their disks", counts);
+            case UNREACHABLE -> failed("no member that stays could be reached", counts);
+            case TIMED_OUT -> failed("time ran out", counts);
+        }
+    }
+
+    private void failed(String reason, String counts) {
+        log.atWarn()
+                .addKeyValue("node", self)
+                .log(
+                        "Stopping without a hand-over, because {}. This node may have the only copy of some of its {}:"
+                                + " keep its data directory, and start a node with it",
+                        reason,
+                        counts);
+    }
+}

@@ -1,0 +1,214 @@
+package io.barrel.p2p.node;
+
+import io.barrel.p2p.claim.ClaimReplica;
+import io.barrel.p2p.node.NodeOutput.HandedOver.Outcome;
+import io.barrel.p2p.replica.ReplicaMessage.Receipt;
+import io.barrel.p2p.replica.SyncInput;
+import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that a node that stops does not take the only copy of its durable parts along (docs/protocol.md, Hand-over).
+ * It compares them with one member after the other, until one that stays has stored the result. The members are those
+ * that it knew when it left the overlay, which may have been long before.
+ */
+final class HandOver {
+
+    /** How many members are asked at most. */
+    private static final int MOST = 128;
+
+    /** How many of them are dialled at once. */
+    private static final int DIALS = 16;
+
+    private static final long TICK_MILLIS = 250;
+
+    /** After this silence the next member is asked. It doubles each time, so that a slow one gets its time in the end. */
+    private static final long FIRST_PATIENCE_MILLIS = 1_000;
+
+    private final NodeId self;
+    private final ReplicatedParts parts;
+    private final NodeLinks links;
+    private final Consumer<NodeOutput> outputs;
+
+    /** The members that may take the entries, in the order in which they are asked. */
+    private final Map<NodeId, Peer> candidates = new LinkedHashMap<>();
+
+    private final Set<NodeId> dialled = new HashSet<>();
+
+    /** What the member that is being asked has answered, by part. */
+    private final Map<String, Receipt> receipts = new HashMap<>();
+
+    private @Nullable NodeId asked;
+
+    /** A member that has the entries, but cannot confirm that it stays. */
+    private @Nullable NodeId unconfirmed;
+
+    /** The outcome if no member takes the entries. */
+    private Outcome failure = Outcome.NOBODY_STAYS;
+
+    private boolean underWay;
+    private long deadline;
+    private long heardAt;
+    private long patience;
+
+    HandOver(NodeId self, ReplicatedParts parts, NodeLinks links, Consumer<NodeOutput> outputs) {
+        this.self = self;
+        this.parts = parts;
+        this.links = links;
+        this.outputs = outputs;
+    }
+
+    /** The node is about to leave the overlay, and to forget its members. */
+    void remember(List<Peer> neighbours, Roster roster) {
+        candidates.clear();
+        neighbours.forEach(peer -> candidates.put(peer.node(), peer));
+        for (Member member : roster.members()) {
+            if (member.status().isPresent() && !member.node().equals(self) && candidates.size() < MOST) {
+                candidates.putIfAbsent(member.node(), new Peer(member.node(), member.address()));
+            }
+        }
+        failure = roster.count(MemberStatus.DEAD) > 0 ? Outcome.UNREACHABLE : Outcome.NOBODY_STAYS;
+    }
+
+    void begin(long timeoutMillis, long now) {
+        parts.refuseWrites();
+        underWay = true;
+        deadline = now + timeoutMillis;
+        patience = FIRST_PATIENCE_MILLIS;
+        if (parts.durable().stream().allMatch(part -> part.sync().entries() == 0)) {
+            end(Outcome.EMPTY, null);
+        } else {
+            outputs.accept(new NodeOutput.Schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, timeoutMillis)));
+            proceed(now);
+        }
+    }
+
+    /** A link is up. */
+    void linked(NodeId peer, long now) {
+        if (dialled.remove(peer)) {
+            proceed(now);
+        }
+    }
+
+    /** A link has ended; {@code stopped} if the peer has closed it because it stops. */
+    void unlinked(NodeId peer, boolean stopped, long now) {
+        if (stopped) {
+            candidates.remove(peer);
+        }
+        if (peer.equals(asked)) {
+            asked = null;
+        }
+        proceed(now);
+    }
+
+    /** A dial has failed. */
+    void connectFailed(NodeId peer, long now) {
+        if (dialled.remove(peer) && candidates.remove(peer) != null) {
+            failure = failure == Outcome.REFUSED ? failure : Outcome.UNREACHABLE;
+            proceed(now);
+        }
+    }
+
+    /** A message of anti-entropy has arrived. */
+    void heard(NodeId peer, long now) {
+        if (peer.equals(asked)) {
+            heardAt = now;
+        }
+    }
+
+    /** A part has completed its comparison with a member. */
+    void answered(String part, SyncOutput.HandedOver answer, long now) {
+        NodeId peer = answer.peer();
+        if (!underWay || !peer.equals(asked)) {
+            return;
+        }
+        receipts.put(part, answer.receipt());
+        if (receipts.size() < parts.durable().size()) {
+            return;
+        }
+        asked = null;
+        candidates.remove(peer);
+        switch (Collections.min(receipts.values())) {
+            case STORED -> end(Outcome.TAKEN, peer);
+            case RECEIVED -> unconfirmed = peer;
+            case REFUSED -> failure = Outcome.REFUSED;
+            case LEAVING -> {
+                // It has the entries on its disk too, which may go with it.
+            }
+        }
+        proceed(now);
+    }
+
+    void tick(long now) {
+        if (!underWay) {
+            return;
+        }
+        if (now >= deadline) {
+            giveUp(Outcome.TIMED_OUT);
+            return;
+        }
+        outputs.accept(new NodeOutput.Schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, deadline - now)));
+        NodeId silent = asked;
+        if (silent != null && now - heardAt >= patience) {
+            patience *= 2;
+            asked = null;
+            Peer last = candidates.remove(silent);
+            if (last != null) {
+                candidates.put(silent, last);
+            }
+            dial();
+            proceed(now);
+        }
+    }
+
+    /** Asks the next member that is linked, or dials some. */
+    private void proceed(long now) {
+        if (!underWay || asked != null) {
+            return;
+        }
+        candidates.keySet().removeIf(peer -> links.isLinked(peer) && !links.isCapable(peer, ClaimReplica.CAPABILITY));
+        NodeId next =
+                candidates.keySet().stream().filter(links::isLinked).findFirst().orElse(null);
+        if (next != null) {
+            asked = next;
+            heardAt = now;
+            receipts.clear();
+            parts.sync(new SyncInput.HandOver(next), now);
+        } else if (candidates.isEmpty() || unconfirmed != null) {
+            giveUp(failure);
+        } else {
+            dial();
+        }
+    }
+
+    private void dial() {
+        for (Peer peer : List.copyOf(candidates.values())) {
+            if (dialled.size() < DIALS && !links.isLinked(peer.node()) && dialled.add(peer.node())) {
+                outputs.accept(new NodeOutput.Connect(peer));
+            }
+        }
+    }
+
+    private void giveUp(Outcome outcome) {
+        end(unconfirmed == null ? outcome : Outcome.TAKEN, unconfirmed);
+    }
+
+    private void end(Outcome outcome, @Nullable NodeId taker) {
+        underWay = false;
+        outputs.accept(new NodeOutput.Cancel(new NodeTimer.HandOver()));
+        outputs.accept(new NodeOutput.HandedOver(outcome, taker));
+    }
+}

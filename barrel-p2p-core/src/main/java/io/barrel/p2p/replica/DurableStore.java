@@ -1,0 +1,314 @@
+package io.barrel.p2p.replica;
+
+import com.google.protobuf.ByteString;
+import io.barrel.p2p.memory.Budget;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of a replica that is kept on disk. Removals are archived and dropped later, instead of expiring; they
+ * count against bounds of their own. Values are bounded in bytes.
+ */
+final class DurableStore extends Store {
+
+    /** The heap for an entry in the tree, without its bytes. */
+    private static final int OBJECTS = 80;
+
+    /** An entry that grows by no more than this is accepted from other nodes without room: a run has begun or ended. */
+    private static final int SMALL_GROWTH = 1_024;
+
+    private final DurableRules rules;
+    private final Budget memory;
+    private final History history;
+    private final Tombstones tombstones;
+
+    /** What is on disk, but not in the tree, because it is from the future: the clock of this node is or was wrong. */
+    private final Map<ByteString, ReplicaEntry> early = new LinkedHashMap<>();
+
+    /** Removals that clear are dropped at the end of a sweep, when the entries that they end are gone. */
+    private final List<ReplicaEntry> dueClears = new ArrayList<>();
+
+    /** Whether an archived one has come during the present sweep, which may have passed the entries that it ends. */
+    private boolean clearArrived;
+
+    private boolean clearFreesRoom;
+    private long overflows;
+
+    DurableStore(
+            ReplicaConfig config,
+            ReplicaPolicy policy,
+            DurableRules rules,
+            SyncPorts ports,
+            Consumer<ReplicaOutput> outputs) {
+        super(policy, outputs, Replica.MAX_ENTRIES);
+        this.rules = rules;
+        this.memory = ports.memory();
+        this.history = new History(ports.wallMillis(), outputs);
+        this.tombstones = new Tombstones(config, rules, ports);
+    }
+
+    History history() {
+        return history;
+    }
+
+    DurableRules rules() {
+        return rules;
+    }
+
+    int tombstones() {
+        return tombstones.count();
+    }
+
+    /** How many entries of other nodes were refused for want of room. */
+    long overflows() {
+        return overflows;
+    }
+
+    /** Whether values take no more than this node may write. */
+    boolean isWithinLimit() {
+        return memory.used() <= memory.most() && counted() < maxEntries;
+    }
+
+    /** Whether this node may write a value of that size. One that is no larger than the present one always fits. */
+    boolean fits(ByteString key, int valueBytes) {
+        ReplicaEntry before = tree.get(key);
+        ByteString former = before == null || rules.isRemoval(before) ? null : before.value();
+        long growth = former == null ? OBJECTS + key.size() + valueBytes : valueBytes - former.size();
+        return growth <= 0 || memory.used() + growth <= memory.most();
+    }
+
+    @Override
+    boolean merge(NodeId from, ReplicaEntry received) {
+        ReplicaEntry entry = asHeld(received);
+        ReplicaEntry before = tree.get(entry.key());
+        if (policy.isExpired(entry) || !wins(entry, before)) {
+            return false;
+        }
+        if (rules.isRemoval(entry)) {
+            boolean behind = tombstones.isBehind(entry, history.horizon());
+            if (before != null || (behind && rules.isClear(entry) && rules.clearsAny(entry))) {
+                tombstones.applied(entry);
+            } else if (behind) {
+                return false;
+            }
+        }
+        if (!hasPlace(before, entry) || !hasMemory(before, entry)) {
+            overflows++;
+            refuse(from, entry, ReplicaPolicy.Refusal.FULL);
+            return false;
+        }
+        replace(before, entry);
+        return true;
+    }
+
+    /** An entry in the form in which this node holds it. Only removals are archived, whatever another node says. */
+    private ReplicaEntry asHeld(ReplicaEntry entry) {
+        if (entry.isArchived() && rules.isRemoval(entry)) {
+            return entry;
+        }
+        if (rules.isToArchive(entry)) {
+            return rules.tombstone(entry).archived();
+        }
+        return entry.isArchived() ? new ReplicaEntry(entry.key(), entry.version(), entry.value()) : entry;
+    }
+
+    /** Entries of others may exceed the limit by a quarter, because nodes write at the same time. */
+    private boolean hasMemory(@Nullable ReplicaEntry before, ReplicaEntry entry) {
+        if (rules.isRemoval(entry)) {
+            return true;
+        }
+        int former = before == null || rules.isRemoval(before) ? 0 : weight(before);
+        int growth = weight(entry) - former;
+        long beyond = memory.used() + growth - memory.most();
+        return growth <= 0 || beyond <= memory.most() / (former != 0 && growth <= SMALL_GROWTH ? 2 : 4);
+    }
+
+    @Override
+    boolean wins(ReplicaEntry entry, @Nullable ReplicaEntry before) {
+        boolean sameRemoval = before != null
+                && (before.isArchived() || entry.isArchived())
+                && before.version().equals(entry.version())
+                && rules.isRemoval(before)
+                && rules.isRemoval(entry);
+        return before != null && sameRemoval ? !before.isArchived() : super.wins(entry, before);
+    }
+
+    @Override
+    boolean hasPlace(@Nullable ReplicaEntry before, ReplicaEntry entry) {
+        boolean counts = !rules.isRemoval(entry) && (before == null || rules.isRemoval(before));
+        return (!counts || counted() < maxEntries) && (before != null || !tree.isFullAt(entry.keyHash()));
+    }
+
+    @Override
+    int counted() {
+        return tree.size() - tombstones.count();
+    }
+
+    /**
+     * Takes entries from the disk, however much heap they need. Refused entries stay there; those from the future are
+     * taken later.
+     */
+    void restore(NodeId self, List<ReplicaEntry> entries) {
+        for (ReplicaEntry entry : entries) {
+            if (entry.key().equals(History.KEY)) {
+                history.restore(entry);
+            } else if (isValid(self, entry)) {
+                restore(entry);
+            } else if (policy.isAhead(entry.version())) {
+                early.put(entry.key(), entry);
+            }
+        }
+    }
+
+    private void restore(ReplicaEntry stored) {
+        history.restored(rules.changedAt(stored));
+        ReplicaEntry entry = asHeld(stored);
+        ReplicaEntry before = tree.get(entry.key());
+        if (policy.isExpired(entry) || !wins(entry, before)) {
+            outputs.accept(new ReplicaOutput.Keep(entry.key(), before));
+            return;
+        }
+        tree.put(entry);
+        account(before, entry);
+        if (before != null || entry.isArchived() != stored.isArchived()) {
+            outputs.accept(new ReplicaOutput.Keep(entry.key(), entry));
+        }
+        outputs.accept(new ReplicaOutput.Changed(before, entry));
+    }
+
+    @Override
+    void changed(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
+        account(before, after);
+        if (after != null) {
+            boolean onDisk = !early.isEmpty() && early.remove(after.key()) != null;
+            history.keeping();
+            outputs.accept(new ReplicaOutput.Keep(after.key(), after, before == null && !onDisk));
+        } else if (before != null) {
+            outputs.accept(new ReplicaOutput.Keep(before.key(), null));
+        }
+    }
+
+    private void account(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
+        if (before != null) {
+            count(before, -1);
+        }
+        if (after != null) {
+            count(after, 1);
+            if (rules.isClear(after) && !after.equals(before)) {
+                clearArrived |= after.isArchived();
+                clearFreesRoom |= memory.used() > memory.most() / 2 || counted() > maxEntries / 4;
+            }
+        }
+    }
+
+    private void count(ReplicaEntry entry, int sign) {
+        if (rules.isRemoval(entry)) {
+            tombstones.count(entry, weight(entry), sign);
+        } else {
+            memory.add((long) sign * weight(entry));
+        }
+    }
+
+    private int weight(ReplicaEntry entry) {
+        return OBJECTS + entry.bytes() + (entry.isArchived() ? 0 : rules.overhead(entry));
+    }
+
+    @Override
+    List<ReplicaEntry> removalsOf(ReplicaEntry theirs, boolean byKey) {
+        ReplicaEntry own = tree.get(theirs.key());
+        if (own != null) {
+            return own.isArchived() && isOlder(theirs, own) ? List.of(own) : List.of();
+        }
+        ByteString clearKey = rules.clearKey(theirs);
+        ReplicaEntry clear = clearKey == null ? null : tree.get(clearKey);
+        if (clear == null || !clear.isArchived() || !isOlder(theirs, clear)) {
+            return List.of();
+        }
+        return List.of(byKey ? new ReplicaEntry(theirs.key(), clear.version(), null) : clear);
+    }
+
+    private static boolean isOlder(ReplicaEntry entry, ReplicaEntry other) {
+        return ByteString.unsignedLexicographicalComparator().compare(entry.version(), other.version()) < 0;
+    }
+
+    /** Moves entries to a file of their own, unless they were replaced. Returns how many. */
+    int setAside(Collection<ReplicaEntry> entries) {
+        List<ReplicaEntry> held = entries.stream()
+                .filter(entry -> entry.equals(tree.get(entry.key())))
+                .toList();
+        if (!held.isEmpty()) {
+            outputs.accept(new SyncOutput.SetAside(held));
+            held.forEach(this::expire);
+        }
+        return held.size();
+    }
+
+    @Override
+    boolean needsSweep() {
+        return super.needsSweep() || !early.isEmpty();
+    }
+
+    @Override
+    boolean isSweepUrgent() {
+        return clearFreesRoom || tombstones.areTooMany();
+    }
+
+    @Override
+    void beginSweep() {
+        List<ReplicaEntry> due = early.values().stream()
+                .filter(entry -> !policy.isAhead(entry.version()))
+                .toList();
+        for (ReplicaEntry entry : due) {
+            early.remove(entry.key());
+            if (policy.refusal(entry).isEmpty()) {
+                restore(entry);
+            }
+        }
+        clearArrived = false;
+        clearFreesRoom = false;
+        tombstones.plan(tree);
+    }
+
+    @Override
+    void sweep(List<ReplicaEntry> entries) {
+        List<ReplicaEntry> due = new ArrayList<>();
+        for (ReplicaEntry entry : entries) {
+            boolean removal = entry.isArchived() || rules.isRemoval(entry);
+            if (policy.isExpired(entry)) {
+                expire(entry);
+            } else if (removal && !rules.isClear(entry) && tombstones.isDue(entry)) {
+                due.add(entry);
+            } else if (!entry.isArchived()) {
+                if ((removal && tombstones.archivesEarly()) || rules.isToArchive(entry)) {
+                    replace(entry, rules.tombstone(entry).archived());
+                }
+            } else if (tombstones.isDue(entry)) {
+                dueClears.add(entry);
+            }
+        }
+        drop(due);
+    }
+
+    @Override
+    void endSweep() {
+        if (!clearArrived) {
+            drop(dueClears);
+        }
+        dueClears.clear();
+    }
+
+    /** The disk gets the horizon first, so that it never lacks a tombstone that the horizon does not tell of. */
+    private void drop(List<ReplicaEntry> removals) {
+        if (history.raiseHorizon(
+                removals.stream().mapToLong(rules::changedAt).max().orElse(0))) {
+            history.save();
+        }
+        removals.forEach(this::expire);
+    }
+}

@@ -1,0 +1,31 @@
+package io.barrel.p2p.replica;
+
+import io.barrel.p2p.wire.NodeId;
+
+/** An event that concerns the synchronization of a durable replica. Other replicas ignore it. */
+public sealed interface SyncInput extends ReplicaInput, PartInput {
+
+    /** The node has read its disk, and looks for its cluster from now on. */
+    record Started() implements SyncInput {}
+
+    /**
+     * All contacts were tried, and none led to a node that this one did not know.
+     *
+     * @param nobodyToAsk whether there was no contact, according to sources that can tell
+     * @param neverMet whether this node has never been linked to another, also before its last start
+     */
+    record ContactsTried(boolean nobodyToAsk, boolean neverMet) implements SyncInput {}
+
+    /** The node leaves the overlay. */
+    record Left() implements SyncInput {}
+
+    /** Compare with a linked peer now, and have it store the result. Leads to {@link SyncOutput.HandedOver}. */
+    record HandOver(NodeId peer) implements SyncInput {}
+
+    /**
+     * Answers {@link SyncOutput.AwaitDisk}.
+     *
+     * @param stored false if the disk failed
+     */
+    record DiskAnswered(SyncOutput.AwaitDisk request, boolean stored) implements SyncInput {}
+}

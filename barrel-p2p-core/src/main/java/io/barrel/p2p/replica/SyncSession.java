@@ -1,0 +1,46 @@
+package io.barrel.p2p.replica;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A comparison that this node leads, and the circumstances that decide what follows from it. */
+final class SyncSession {
+
+    final Comparison comparison;
+    final boolean withArchive;
+    final boolean handsOver;
+
+    /** When it began, in milliseconds of the monotonic clock. */
+    final long startedAt;
+
+    /** The entries that the peer lacks and did not get, because this copy is stale. */
+    final Set<ReplicaEntry> inDoubt = new LinkedHashSet<>();
+
+    /** When it began, in milliseconds since 1970. */
+    long startedWall;
+
+    /** As {@link Synchronizer} counted when it began. */
+    long epoch;
+
+    boolean answered;
+
+    /** What the peer told with its first answer; null if it tells nothing. */
+    @Nullable
+    CopyState peerState;
+
+    /** What became of the entries that the peer got. */
+    ReplicaMessage.Receipt receipt = ReplicaMessage.Receipt.RECEIVED;
+
+    SyncSession(Comparison comparison, boolean withArchive, boolean handsOver, long startedAt) {
+        this.comparison = comparison;
+        this.withArchive = withArchive;
+        this.handsOver = handsOver;
+        this.startedAt = startedAt;
+    }
+
+    NodeId peer() {
+        return comparison.peer();
+    }
+}

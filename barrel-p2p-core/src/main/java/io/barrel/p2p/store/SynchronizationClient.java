@@ -1,0 +1,77 @@
+package io.barrel.p2p.store;
+
+import io.barrel.p2p.error.NotRunning;
+import io.barrel.p2p.replica.PartPort;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/** The synchronization of a node that may be started and stopped, and its meters. Any thread. */
+public final class SynchronizationClient implements Synchronization {
+
+    private final Supplier<Optional<? extends PartPort>> running;
+    private final NotRunning notRunning;
+    private final Clock clock;
+
+    /** Creates it for a node, which is empty while it does not run. */
+    public SynchronizationClient(Supplier<Optional<? extends PartPort>> running, NotRunning notRunning, Clock clock) {
+        this.running = running;
+        this.notRunning = notRunning;
+        this.clock = clock;
+    }
+
+    @Override
+    public SyncStatus status() {
+        return running.get().map(DurableParts::of).map(SyncStatus::new).orElse(SyncStatus.STOPPED);
+    }
+
+    @Override
+    public CompletionStage<Void> whenSynchronized() {
+        return running.get()
+                .map(node -> node.awaitSynchronized(0).thenAccept(done -> {}))
+                .orElseGet(() -> CompletableFuture.failedFuture(
+                        new IllegalStateException(notRunning.cannot("wait for the synchronization"))));
+    }
+
+    /** Registers its meters. */
+    public void bindTo(MeterRegistry registry) {
+        for (SyncState state : SyncState.values()) {
+            gauge("sync.state", "1 for the state of the synchronization, else 0", of -> of.state() == state ? 1 : 0)
+                    .tag("state", state.word())
+                    .register(registry);
+        }
+        gauge("sync.progress", "How far the synchronization is, from 0 to 1", SyncStatus::progress)
+                .register(registry);
+        gauge("replica.tombstones", "Removed keys and finished reminders that are remembered", SyncStatus::tombstones)
+                .register(registry);
+        gauge("replica.horizon", "Age of the newest tombstone that was dropped", this::horizonSeconds)
+                .baseUnit("seconds")
+                .register(registry);
+        gauge("replica.memory.used", "Heap taken by maps, reminders and jobs", SyncStatus::bytes)
+                .baseUnit("bytes")
+                .register(registry);
+        gauge("replica.memory.max", "Heap that they may take", SyncStatus::maxBytes)
+                .baseUnit("bytes")
+                .register(registry);
+        gauge("replica.set.aside", "Entries moved to a file of their own since the start", SyncStatus::setAside)
+                .register(registry);
+    }
+
+    private Gauge.Builder<SynchronizationClient> gauge(
+            String name, String description, ToDoubleFunction<SyncStatus> value) {
+        return Gauge.builder("barrel.p2p." + name, this, client -> value.applyAsDouble(client.status()))
+                .description(description);
+    }
+
+    /** Not a number while no tombstone has been dropped. */
+    private double horizonSeconds(SyncStatus status) {
+        return status.horizon()
+                .map(horizon -> (clock.millis() - horizon.toEpochMilli()) / 1_000.0)
+                .orElse(Double.NaN);
+    }
+}
