@@ -37,7 +37,10 @@ final class DurableStore extends Store {
     /** Whether an archived one has come during the present sweep, which may have passed the entries that it ends. */
     private boolean clearArrived;
 
-    private boolean clearFreesRoom;
+    /** Whether any has come since the last sweep began, and whether the room that it frees is needed soon. */
+ private boolean cleared;
+
+ private boolean clearFreesRoom;
     private long overflows;
 
     DurableStore(
@@ -201,7 +204,8 @@ final class DurableStore extends Store {
         if (after != null) {
             count(after, 1);
             if (rules.isClear(after) && !after.equals(before)) {
-                clearArrived |= after.isArchived();
+                cleared = true;
+ clearArrived |= after.isArchived();
                 clearFreesRoom |= memory.used() > memory.most() / 2 || counted() > maxEntries / 4;
             }
         }
@@ -260,7 +264,7 @@ final class DurableStore extends Store {
     }
 
     @Override
-    void beginSweep() {
+    DigestTree.Scope beginSweep() {
         List<ReplicaEntry> due = early.values().stream()
                 .filter(entry -> !policy.isAhead(entry.version()))
                 .toList();
@@ -272,7 +276,9 @@ final class DurableStore extends Store {
         }
         clearArrived = false;
         clearFreesRoom = false;
-        tombstones.plan(tree);
+        boolean withArchive = tombstones.plan(tree, cleared);
+        cleared = false;
+        return withArchive ? DigestTree.Scope.EXPIRABLE : DigestTree.Scope.ACTIVE;
     }
 
     @Override
@@ -288,8 +294,11 @@ final class DurableStore extends Store {
                 if ((removal && tombstones.archivesEarly()) || rules.isToArchive(entry)) {
                     replace(entry, rules.tombstone(entry).archived());
                 }
-            } else if (tombstones.isDue(entry)) {
-                dueClears.add(entry);
+            } else {
+                tombstones.stays(entry);
+                if (tombstones.isDue(entry)) {
+                    dueClears.add(entry);
+                }
             }
         }
         drop(due);

@@ -1,7 +1,6 @@
 package io.barrel.p2p.replica;
 
 import com.google.protobuf.ByteString;
-import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,7 @@ record LwwDurableRules(LwwPolicy policy, LwwRules rules) implements DurableRules
 
     @Override
     public long changedAt(ReplicaEntry entry) {
-        return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0));
+        return policy.writtenAt(entry);
     }
 
     @Override

@@ -51,7 +51,10 @@ final class LwwPolicy implements ReplicaPolicy {
     }
 
     @Override
-    public boolean isAhead(ByteString version) {
+ public long writtenAt(ReplicaEntry entry) { return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0)); }
+
+@Override
+ public boolean isAhead(ByteString version) {
         return clock.isAhead(ReplicaPolicy.stamp(version, 0));
     }
 
@@ -70,8 +73,8 @@ final class LwwPolicy implements ReplicaPolicy {
      * never behind a stamp it has seen: so a wall clock that is behind does not keep tombstones for longer.
      */
     boolean isOld(ReplicaEntry tombstone) {
-        long stamp = ReplicaPolicy.stamp(tombstone.version(), 0);
-        return HybridClock.millis(clock.now()) - HybridClock.millis(stamp) > maxAgeMillis();
+        
+        return HybridClock.millis(clock.now()) - writtenAt(tombstone) > maxAgeMillis();
     }
 
     private long maxAgeMillis() {

@@ -58,7 +58,10 @@ final class OwnedPolicy implements ReplicaPolicy {
                 || clock.isAhead(ReplicaPolicy.stamp(version, Long.BYTES));
     }
 
-    /** Any entry may expire, because that depends on its owner. */
+    @Override
+ public long writtenAt(ReplicaEntry entry) { return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), Long.BYTES)); }
+
+/** Any entry may expire, because that depends on its owner. */
     @Override
     public boolean mayExpire(ReplicaEntry entry) {
         return true;

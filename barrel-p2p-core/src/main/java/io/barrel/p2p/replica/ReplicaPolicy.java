@@ -36,6 +36,11 @@ public interface ReplicaPolicy {
         return false;
     }
 
+    /** When an entry was written, in milliseconds since 1970; 0 if it does not say so. By default 0. */
+    default long writtenAt(ReplicaEntry entry) {
+        return 0;
+    }
+
     /**
      * How long a replica that is in memory only keeps a tombstone, and a durable one before it archives it: an hour, or
      * the retention if that is shorter. All releases must agree on it, or their comparisons find differences.

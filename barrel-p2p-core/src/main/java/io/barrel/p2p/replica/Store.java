@@ -15,13 +15,15 @@ class Store {
     final ReplicaPolicy policy;
     final Consumer<ReplicaOutput> outputs;
     final int maxEntries;
-    private long refused;
+    private final Removals removals;
+ private long refused;
 
     Store(ReplicaPolicy policy, Consumer<ReplicaOutput> outputs, int maxEntries) {
         this.tree = new DigestTree(policy::mayExpire);
         this.policy = policy;
         this.outputs = outputs;
         this.maxEntries = maxEntries;
+ this.removals = new Removals(policy, maxEntries);
     }
 
     final long refused() {
@@ -157,14 +159,14 @@ class Store {
         return false;
     }
 
-    /** A sweep over all entries that may expire begins. */
-    void beginSweep() {}
+    /** A sweep begins. Returns which entries it must see. */
+ DigestTree.Scope beginSweep() { return DigestTree.Scope.EXPIRABLE; }
 
     /** Removes what has expired among the next entries of a sweep. */
     void sweep(List<ReplicaEntry> entries) {
-        entries.stream().filter(policy::isExpired).toList().forEach(this::expire);
+        entries.stream().filter(entry -> policy.isExpired(entry) || removals.isTooMany(entry)).toList().forEach(this::expire);
     }
 
     /** A sweep has seen all entries. */
-    void endSweep() {}
+    void endSweep() { removals.counted(); }
 }

@@ -24,7 +24,8 @@ final class Sweeper {
     private final Store store;
     private final Consumer<ReplicaOutput> outputs;
     private ByteString cursor = ByteString.EMPTY;
-    private boolean armed;
+    private DigestTree.Scope scope = DigestTree.Scope.EXPIRABLE;
+ private boolean armed;
 
     /** Whether the sweep that is under way, or for which the timer is set, is an urgent one. */
     private boolean urgent;
@@ -48,11 +49,11 @@ final class Sweeper {
 
     void sweep(long now) {
         if (cursor.isEmpty()) {
-            store.beginSweep();
+            scope = store.beginSweep();
         }
         List<ReplicaEntry> slice = new ArrayList<>();
         boolean finished = store.tree.walk(
-                DigestTree.Scope.EXPIRABLE, Prefix.ROOT, cursor, entry -> slice.add(entry) && slice.size() < SLICE);
+                scope, Prefix.ROOT, cursor, entry -> slice.add(entry) && slice.size() < SLICE);
         cursor = finished ? ByteString.EMPTY : slice.get(slice.size() - 1).key();
         store.sweep(slice);
         if (finished) {

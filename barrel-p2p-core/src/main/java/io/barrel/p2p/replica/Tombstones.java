@@ -46,6 +46,9 @@ final class Tombstones {
     private long clearCutoff;
     private boolean archivesEarly;
 
+/** No archived removal is older than this. */
+ private long oldestArchived = Long.MAX_VALUE;
+
     Tombstones(ReplicaConfig config, DurableRules rules, SyncPorts ports) {
         this.rules = rules;
         this.wallMillis = ports.wallMillis();
@@ -64,6 +67,7 @@ final class Tombstones {
         count += sign;
         if (removal.isArchived()) {
             archivedBytes += (long) sign * bytes;
+ if (sign > 0) { stays(removal); }
         } else {
             activeBytes += (long) sign * bytes;
         }
@@ -91,8 +95,18 @@ final class Tombstones {
         return Math.floorDiv(wallMillis.getAsLong() - retentionMillis, step) * step;
     }
 
-    /** Decides what the sweep that begins now drops. */
-    void plan(DigestTree tree) {
+    /** An archived removal is kept for now. */
+    void stays(ReplicaEntry removal) {
+        oldestArchived = Math.min(oldestArchived, rules.changedAt(removal));
+    }
+
+    /**
+     * Decides what the sweep that begins now drops.
+     *
+     * @param withArchive whether it must see the archived removals for another reason
+     * @return whether it must see them; then it calls {@link #stays} for those that it keeps
+     */
+    boolean plan(DigestTree tree, boolean withArchive) {
         long now = wallMillis.getAsLong();
         // A hold that ends further ahead was set by a clock that was wrong.
         heldUntil = Math.min(heldUntil, now + AFTER_START_MILLIS);
@@ -105,6 +119,11 @@ final class Tombstones {
             double byBytes = 1 - REFILL * maxBytes / archivedBytes;
             dropOldest(tree, Math.min(1, Math.max(byCount, byBytes)));
         }
+        boolean all = withArchive || Math.max(cutoff, clearCutoff) >= oldestArchived;
+        if (all) {
+            oldestArchived = Long.MAX_VALUE;
+        }
+        return all;
     }
 
     /** Moves the cutoffs so that this share of the archived removals is dropped, those that clear last. */

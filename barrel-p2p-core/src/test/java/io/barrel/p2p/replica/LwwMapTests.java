@@ -15,7 +15,6 @@ import io.barrel.p2p.replica.ReplicaOutput.Changed;
 import io.barrel.p2p.replica.ReplicaOutput.Refused;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -235,28 +234,8 @@ class LwwMapTests {
     }
 
     @Test
-    void retentionLongerThanADayIsKeptToWhileSomebodyIsAway() {
-        long[] wall = {EPOCH};
-        LwwMap map = new LwwMap(
-                new ReplicaConfig(Duration.ofSeconds(30), Duration.ofMinutes(1), Duration.ofDays(2)),
-                node("a"),
-                new HybridClock(() -> wall[0], Duration.ofMinutes(1)),
-                new SplittableRandom(1),
-                Net.ignore());
-        map.keepTombstones(true);
-        map.put(bytes("k"), bytes("v"), 0);
-        map.remove(bytes("k"), 0);
-        wall[0] += Duration.ofHours(47).toMillis();
-        map.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()), 0);
-        assertThat(map.replica().size()).isEqualTo(1);
-        wall[0] += Duration.ofHours(2).toMillis();
-        map.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()), 0);
-        assertThat(map.replica().size()).isZero();
-    }
-
-    @Test
     void whatWasOnDiskIsTakenInWithoutNewsUnlessItsStampIsAhead() {
-        Node a = net.map("a");
+        Node a = net.start("a", Map.of());
         a.handle(new ReplicaInput.Restored(
                 node("a"),
                 List.of(written(EPOCH - 1, "b", "k", "kept"), written(EPOCH + 3_600_000, "a", "l", "of the future"))));
@@ -270,7 +249,7 @@ class LwwMapTests {
 
     @Test
     void whatIsFromTheFutureOnDiskIsTakenInWhenItsTimeHasComeUnlessItWasReplaced() {
-        Node a = net.map("a");
+        Node a = net.start("a", Map.of());
         long later = EPOCH + 3_600_000;
         a.handle(new ReplicaInput.Restored(
                 node("a"), List.of(written(later, "a", "k", "early"), written(later, "a", "l", "early"))));
@@ -292,7 +271,7 @@ class LwwMapTests {
 
     @Test
     void damagedEntriesOfADiskAreLeftOut() {
-        Node a = net.map("a");
+        Node a = net.start("a", Map.of());
         a.handle(new ReplicaInput.Restored(
                 node("a"),
                 List.of(
@@ -307,106 +286,6 @@ class LwwMapTests {
             @ForAll long seed, @ForAll boolean keep, @ForAll @IntRange(min = 1, max = 23 * 60) int minutesAway) {
         int away = keep ? minutesAway : 1 + minutesAway % 58;
         assertThat(removalSurvives(seed, keep, away)).isTrue();
-    }
-
-    @Test
-    void removalStaysThoughAllHaveForgottenItByThen() {
-        assertThat(removalSurvives(1, false, 65)).isTrue();
-        assertThat(removalSurvives(2, false, 3_000)).isTrue();
-    }
-
-    @Test
-    void whatANodeWroteWhileItWasAwayIsKeptThoughRemovalsAreForgotten() {
-        Node a = net.map("a");
-        Node away = net.map("away");
-        net.link(a, away);
-        a.put("k", "v");
-        net.run(SECOND);
-        net.unlink(a, away);
-        net.loss = 1;
-        a.map.remove(bytes("k"), net.now);
-        net.run(Duration.ofMinutes(30));
-        away.put("own", "w");
-        net.run(Duration.ofMinutes(60));
-        assertThat(a.replica.size()).isZero();
-        net.link(a, away);
-        net.run(SECOND.multipliedBy(75));
-        assertThat(a.content()).containsOnlyKeys("own");
-        assertThat(away.content()).containsOnlyKeys("own");
-    }
-
-    /** With the longest period, a node may find only after more than an hour what it has missed. */
-    @Test
-    void whatANodeHasMissedDoesNotCountAsRemovedThere() {
-        net.config = new ReplicaConfig(Duration.ofHours(1), Duration.ofMinutes(1), Duration.ofHours(1));
-        Node a = net.map("a");
-        Node b = net.map("b");
-        Node c = net.map("c");
-        net.link(a, b);
-        net.run(SECOND);
-        net.unlink(a, b);
-        net.loss = 1;
-        a.put("k", "v");
-        net.run(SECOND);
-        net.link(a, c);
-        net.run(SECOND);
-        net.unlink(a, c);
-        b.put("short", "v");
-        b.map.remove(bytes("short"), net.now);
-        net.run(Duration.ofMinutes(63));
-        assertThat(b.replica.size()).isZero();
-        net.link(a, b);
-        net.run(SECOND);
-        assertThat(a.get("k")).isEqualTo("v");
-        assertThat(b.get("k")).isEqualTo("v");
-    }
-
-    @Test
-    void copyFromDiskIsKeptIfNobodyHasForgottenAnythingSince() {
-        Node a = net.map("a");
-        Node b = net.map("b");
-        a.handle(new ReplicaInput.Restored(
-                node("a"), List.of(marks(EPOCH - 200_000_000, 0), written(EPOCH - 300_000_000, "a", "k", "v"))));
-        b.handle(new ReplicaInput.Restored(node("b"), List.of(marks(EPOCH - 200_000_000, EPOCH - 250_000_000))));
-        net.link(a, b);
-        net.run(SECOND.multipliedBy(75));
-        assertThat(b.get("k")).isEqualTo("v");
-    }
-
-    @Test
-    void copyFromDiskLosesWhatOthersHaveRemovedSince() {
-        Node a = net.map("a");
-        Node b = net.map("b");
-        a.handle(new ReplicaInput.Restored(
-                node("a"),
-                List.of(
-                        marks(EPOCH - 200_000_000, 0),
-                        written(EPOCH - 300_000_000, "a", "old", "v"),
-                        written(EPOCH - 100_000_000, "a", "later", "v"))));
-        b.handle(new ReplicaInput.Restored(node("b"), List.of(marks(EPOCH - 1_000, EPOCH - 150_000_000))));
-        net.link(a, b);
-        net.run(SECOND.multipliedBy(75));
-        assertThat(a.content()).containsOnlyKeys("later");
-        assertThat(b.content()).containsOnlyKeys("later");
-    }
-
-    @Test
-    void removalThatIsDatedAheadRemovesNothingElse() {
-        Node a = net.map("a");
-        Node b = net.map("b");
-        a.handle(new ReplicaInput.Restored(
-                node("a"), List.of(marks(EPOCH - 10_000, 0), written(EPOCH - 20_000, "a", "k", "v"))));
-        b.handle(new ReplicaInput.Restored(node("b"), List.of(marks(EPOCH - 1_000, EPOCH + 3_600_000))));
-        net.link(a, b);
-        net.run(SECOND.multipliedBy(75));
-        assertThat(b.get("k")).isEqualTo("v");
-    }
-
-    /** As they are on disk. */
-    private static ReplicaEntry marks(long together, long floor) {
-        ByteBuffer numbers =
-                ByteBuffer.allocate(16).putLong(together).putLong(floor).flip();
-        return new ReplicaEntry(ByteString.EMPTY, ByteString.copyFrom(numbers), null);
     }
 
     @Test

@@ -221,11 +221,24 @@ final class Net {
 
     /** Starts a node with a map that is on disk, and without neighbours. */
     Node startApart(String name, Map<ByteString, ReplicaEntry> disk, long skew) {
+        Node started = restored(name, disk, skew);
+        started.handle(new SyncInput.Started());
+        return started;
+    }
+
+    /** The same with a disk that was found to be damaged. */
+    Node startDamaged(String name, Map<ByteString, ReplicaEntry> disk) {
+        Node started = restored(name, disk, 0);
+        started.handle(new ReplicaInput.KeepAll());
+        started.handle(new SyncInput.Started());
+        return started;
+    }
+
+    private Node restored(String name, Map<ByteString, ReplicaEntry> disk, long skew) {
         Node started = new Node(name, true, OPEN, Replica.MAX_ENTRIES, true);
         started.skew = skew;
         started.disk.putAll(disk);
         started.handle(new ReplicaInput.Restored(started.id, List.copyOf(disk.values())));
-        started.handle(new SyncInput.Started());
         return add(started);
     }
 

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -52,8 +53,12 @@ class StoreWriterTests {
         @Nullable
         Error error;
 
-        boolean lost;
-        boolean closed;
+        @Nullable
+ StoreException asideFailure;
+
+ int setAside;
+ boolean lost;
+ boolean closed;
 
         @Override
         public StoreContent load() {
@@ -76,7 +81,9 @@ class StoreWriterTests {
 
         @Override
         public Path setAside(String part, List<ReplicaEntry> entries) {
-            return Path.of("set-aside.db");
+            if (asideFailure != null) { throw asideFailure; }
+ setAside++;
+ return Path.of("set-aside.db");
         }
 
         @Override
@@ -100,6 +107,40 @@ class StoreWriterTests {
         disk.runAll();
         loop.advance(0);
         completions.runAll();
+    }
+
+    /** Has the disk write at once, and lets the commit wait pass. */
+    private void commit() {
+        pass(0);
+        pass(1);
+    }
+
+    @Test
+    void writeIsAcknowledgedNoSoonerThanInTheNextMillisecond() {
+        writer.keep(keep("a", 1, "one"));
+        CompletableFuture<Void> stored = writer.stored(PART);
+        pass(0);
+        assertThat(store.written).hasSize(1);
+        assertThat(stored).isNotDone();
+        pass(1);
+        assertThat(stored).isCompleted();
+    }
+
+    @Test
+    void entriesAreDeletedOnlyWhenTheyAreSetAside() {
+        store.asideFailure = new StoreException(StoreException.Reason.DISK_FULL, "full", null);
+        writer.setAside(PART, List.of(Objects.requireNonNull(keep("a", 1, "one").entry())));
+        writer.keep(keep("b", 1, "one"));
+        pass(StoreWriter.GATHER_MILLIS);
+        assertThat(store.written).isEmpty();
+
+        store.asideFailure = null;
+        store.failure = new StoreException(StoreException.Reason.FAILED, "failed", null);
+        pass(StoreWriter.RETRY_MILLIS);
+        store.failure = null;
+        pass(StoreWriter.RETRY_MILLIS);
+        assertThat(store.setAside).isOne();
+        assertThat(store.written).hasSize(1);
     }
 
     @Test
@@ -162,10 +203,10 @@ class StoreWriterTests {
         writer.keep(keep("b", 1, "one"));
         writer.keep(keep("c", 1, "one"));
         CompletableFuture<Void> second = writer.stored(PART);
-        pass(0);
-        assertThat(first).isCompleted();
-        pass(0);
-        assertThat(second).isCompleted();
+        commit();
+ assertThat(first).isCompleted();
+ pass(1);
+ assertThat(second).isCompleted();
         assertThat(store.written)
                 .containsExactly(List.of(keep("a", 1, "one")), List.of(keep("b", 1, "one"), keep("c", 1, "one")));
     }
@@ -208,6 +249,7 @@ class StoreWriterTests {
         writer.keep(keep("b", 1, "one"));
         CompletableFuture<Void> again = writer.stored(PART);
         pass(StoreWriter.RETRY_MILLIS);
+        pass(1);
         assertThat(again).isCompleted();
         assertThat(store.written).containsExactly(List.of(keep("a", 1, "one"), keep("b", 1, "one")));
         assertThat(status.problem()).isEmpty();
@@ -247,6 +289,7 @@ class StoreWriterTests {
         loop.advance(0);
         store.failure = null;
         pass(StoreWriter.RETRY_MILLIS);
+        pass(1);
         assertThat(stored).isCompleted();
     }
 
@@ -287,6 +330,7 @@ class StoreWriterTests {
         writer.keep(keep("b", 1, "one"));
         pass(StoreWriter.RETRY_MILLIS);
         assertThat(store.written).containsExactly(List.of(keep("a", 1, "one"), keep("b", 1, "one")));
+        pass(1);
         assertThat(stored).isCompleted();
     }
 

@@ -1,0 +1,50 @@
+package io.barrel.p2p.replica;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Counts the tombstones of a replica that is in memory only, by the minute in which they were made. If they take more than a quarter
+ * of its room, the oldest are forgotten earlier. On the loop.
+ */
+final class Removals {
+
+    private static final long MINUTE = 60_000;
+
+    private final ReplicaPolicy policy;
+    private final int most;
+    private final TreeMap<Long, Integer> byMinute = new TreeMap<>();
+    private long forgottenBefore;
+
+    Removals(ReplicaPolicy policy, int maxEntries) {
+        this.policy = policy;
+        this.most = maxEntries / 4;
+    }
+
+    /** Whether an entry is a removal to be forgotten earlier; counts it if not. */
+    boolean isTooMany(ReplicaEntry entry) {
+        if (!entry.isTombstone()) {
+            return false;
+        }
+        long minute = policy.writtenAt(entry) / MINUTE;
+        if (minute < forgottenBefore) {
+            return true;
+        }
+        byMinute.merge(minute, 1, Integer::sum);
+        return false;
+    }
+
+    /** All entries were counted. Decides which removals are forgotten earlier the next time. */
+void counted() {
+        int surplus = byMinute.values().stream().mapToInt(Integer::intValue).sum() - most;
+        forgottenBefore = 0;
+        for (Map.Entry<Long, Integer> minute : byMinute.entrySet()) {
+            if (surplus <= 0 ) {
+                break;
+            }
+            surplus -= minute.getValue();
+            forgottenBefore = minute.getKey() + 1;
+        }
+        byMinute.clear();
+    }
+}
