@@ -6,7 +6,6 @@ import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.SyncNotice;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.store.DurableParts;
-import io.barrel.p2p.store.StoreWriter;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.Supplier;
@@ -17,8 +16,8 @@ import org.slf4j.event.Level;
 /** Logs what happens to the synchronization and the hand-over of a node. On the loop. */
 final class SyncLog {
 
-    // The documented name of the logger of the store.
-    private static final Logger log = LoggerFactory.getLogger(StoreWriter.class);
+    
+    private static final Logger log = LoggerFactory.getLogger(SyncLog.class);
 
     private final NodeId self;
     private final Loop loop;

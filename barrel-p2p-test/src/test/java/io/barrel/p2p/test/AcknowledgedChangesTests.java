@@ -268,12 +268,12 @@ class AcknowledgedChangesTests {
 
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
-        Logger store = (Logger) LoggerFactory.getLogger("io.barrel.p2p.store");
-        store.addAppender(logged);
+        Logger engine = (Logger) LoggerFactory.getLogger("io.barrel.p2p.engine");
+        engine.addAppender(logged);
         try {
             one.p2p().stop(Duration.ofSeconds(2));
         } finally {
-            store.detachAppender(logged);
+            engine.detachAppender(logged);
         }
 
         assertThat(logged.list)
