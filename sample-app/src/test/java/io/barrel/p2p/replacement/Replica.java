@@ -1,0 +1,128 @@
+package io.barrel.p2p.replacement;
+
+import static org.awaitility.Awaitility.await;
+
+import io.barrel.p2p.sample.NodeProcess;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** A process of {@link ReplicaApplication} that starts with an empty data directory. */
+final class Replica implements AutoCloseable {
+
+    static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private static final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    private final NodeProcess process;
+    private volatile int port;
+    private volatile boolean terminated;
+
+    /**
+     * Starts one and returns at once.
+     *
+     * @param shared holds its own directory, and the one through which the replicas find each other
+     */
+    Replica(Path shared, String name, Path logs) throws IOException {
+        // The libraries of the sample, without the sample's settings.
+        Path libraries = Path.of(System.getProperty("sample.unpacked")).resolveSibling("lib");
+        Path classes = Path.of(URI.create(ReplicaApplication.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
+                "-cp",
+                libraries + File.separator + "*" + File.pathSeparator + classes,
+                ReplicaApplication.class.getName(),
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--barrel.p2p.node-name=" + name + "@replicas",
+                "--barrel.p2p.bind-address=127.0.0.1",
+                "--barrel.p2p.cookie=only-for-" + shared.getFileName(),
+                "--barrel.p2p.discovery.dir=" + shared.resolve("discovery"));
+        builder.directory(Files.createDirectory(shared.resolve(name)).toFile());
+        this.process = NodeProcess.start(builder, logs.resolve(name + ".log"));
+    }
+
+    /** Waits for Spring Boot's default readiness probe. */
+    void awaitReady() {
+        port = process.port();
+        await().atMost(PATIENCE)
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> send(request("/actuator/health/readiness")).statusCode() == 200);
+    }
+
+    /**
+     * Sends lines of {@code name=value}.
+     *
+     * @param after how long the request works before it writes
+     * @return whether they were acknowledged
+     * @throws IOException if there was no answer
+     */
+    boolean change(String lines, Duration after) throws IOException, InterruptedException {
+        HttpRequest.Builder request = request("/changes?afterMillis=" + after.toMillis())
+                .header("Content-Type", "text/plain")
+                .POST(HttpRequest.BodyPublishers.ofString(lines));
+        return send(request).statusCode() == 200;
+    }
+
+    Map<String, String> entries() throws IOException, InterruptedException {
+        return send(request("/entries"))
+                .body()
+                .lines()
+                .map(line -> line.split("=", -1))
+                .collect(Collectors.toMap(words -> words[0], words -> words[1]));
+    }
+
+    int entriesInRunner() throws IOException, InterruptedException {
+        return Integer.parseInt(send(request("/entries-in-runner")).body());
+    }
+
+    /** Sends SIGTERM. */
+    void terminate() {
+        terminated = true;
+        process.terminate();
+    }
+
+    boolean isTerminated() {
+        return terminated;
+    }
+
+    void awaitExit() throws InterruptedException {
+        process.awaitExit(PATIENCE);
+    }
+
+    List<String> warnings() {
+        return process.warnings();
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .timeout(PATIENCE);
+    }
+
+    private static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+        return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}
