@@ -160,3 +160,35 @@ groups:
           summary: "No node of {{ $labels.job }} has the code of some jobs"
           description: "{{ $value | humanize }} jobs do not run, because no node that runs has them."
           runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
+
+      - alert: BarrelP2pNotSynchronized
+        expr: sum by (job, instance) (barrel_p2p_sync_state{state=~"waiting|synchronizing"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is not synchronized"
+          description: "For ten minutes it has not had the cluster's maps, reminders and jobs: it fires no reminders and begins no jobs."
+          runbook: docs/how-to/monitoring.md#barrelp2pnotsynchronized
+
+      - alert: BarrelP2pDataDoesNotFit
+        expr: sum by (job, instance) (barrel_p2p_sync_state{state="full"}) > 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The cluster's data do not fit into {{ $labels.instance }}"
+          description: "Its heap cannot hold the maps and reminders of the cluster: it stays unsynchronized and takes no hand-over."
+          runbook: docs/how-to/monitoring.md#barrelp2pdatadoesnotfit
+
+      - alert: BarrelP2pEntriesSetAside
+        expr: >-
+          sum by (job, instance) (barrel_p2p_replica_set_aside) > 0
+          unless
+          sum by (job, instance) (barrel_p2p_replica_set_aside) == sum by (job, instance) (barrel_p2p_replica_set_aside offset 1h)
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has set entries aside"
+          description: "It was down for longer than its peers remember removals, and has set aside the entries that they lack."
+          runbook: docs/how-to/monitoring.md#barrelp2pentriessetaside

@@ -368,3 +368,66 @@ tests:
       - eval_time: 26h
         alertname: BarrelP2pJobUnattended
         exp_alerts: []
+
+  - name: a node that synchronizes for twenty minutes
+    interval: 1m
+    input_series:
+      - series: 'barrel_p2p_sync_state{job="p2p",instance="a",state="synchronizing"}'
+        values: "1x20 0x20"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: BarrelP2pNotSynchronized
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: BarrelP2pNotSynchronized
+        exp_alerts:
+          - exp_labels: { severity: warning, job: p2p, instance: a }
+            exp_annotations:
+              summary: "a is not synchronized"
+              description: "For ten minutes it has not had the cluster's maps, reminders and jobs: it fires no reminders and begins no jobs."
+              runbook: docs/how-to/monitoring.md#barrelp2pnotsynchronized
+      - eval_time: 25m
+        alertname: BarrelP2pNotSynchronized
+        exp_alerts: []
+
+  - name: a node whose heap is too small for twenty minutes
+    interval: 1m
+    input_series:
+      - series: 'barrel_p2p_sync_state{job="p2p",instance="a",state="full"}'
+        values: "1x20 0x20"
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: BarrelP2pDataDoesNotFit
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: BarrelP2pDataDoesNotFit
+        exp_alerts:
+          - exp_labels: { severity: critical, job: p2p, instance: a }
+            exp_annotations:
+              summary: "The cluster's data do not fit into a"
+              description: "Its heap cannot hold the maps and reminders of the cluster: it stays unsynchronized and takes no hand-over."
+              runbook: docs/how-to/monitoring.md#barrelp2pdatadoesnotfit
+      - eval_time: 25m
+        alertname: BarrelP2pDataDoesNotFit
+        exp_alerts: []
+
+  - name: a node that has set entries aside before its first scrape
+    interval: 1m
+    input_series:
+      - series: 'barrel_p2p_replica_set_aside{job="p2p",instance="a"}'
+        values: "_x10 40x120"
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: BarrelP2pEntriesSetAside
+        exp_alerts: []
+      - eval_time: 20m
+        alertname: BarrelP2pEntriesSetAside
+        exp_alerts:
+          - exp_labels: { severity: warning, job: p2p, instance: a }
+            exp_annotations:
+              summary: "a has set entries aside"
+              description: "It was down for longer than its peers remember removals, and has set aside the entries that they lack."
+              runbook: docs/how-to/monitoring.md#barrelp2pentriessetaside
+      - eval_time: 100m
+        alertname: BarrelP2pEntriesSetAside
+        exp_alerts: []

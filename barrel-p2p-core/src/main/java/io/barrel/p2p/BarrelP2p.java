@@ -114,7 +114,7 @@ public final class BarrelP2p implements AutoCloseable {
         this.runtime = runtime;
         MemoryConfig shares = MemoryConfig.of(config.parts());
         this.memory = Memory.ofHeap(shares.heapPercent(), shares.dataPercent());
-        this.synchronization = new SynchronizationClient(this::running, notRunning, runtime.clock());
+        this.synchronization = new SynchronizationClient(this::running, notRunning, runtime.clock(), runtime::await);
         this.subscribers =
                 new Subscribers(config.gossip(), statistics.gossipDropped(), runtime.clock()::millis, memory.heard());
         this.membership = new MembershipClient<>(

@@ -1,11 +1,12 @@
 package io.barrel.p2p.store;
 
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
  * Whether a node has the maps, reminders and jobs of its cluster. It has not after a start, a pause and a time without
  * neighbours, until it has compared itself with another node or found that there is none. Meanwhile it takes writes and
- * answers reads from what it has, but fires no reminder and begins no job. Any thread; never blocks.
+ * answers reads from what it has, but fires no reminder and begins no job. Any thread; only {@link #await} blocks.
  */
 public interface Synchronization {
 
@@ -19,4 +20,16 @@ public interface Synchronization {
      *     run or stops before, or if 65,536 callers wait already
      */
     CompletionStage<Void> whenSynchronized();
+
+    /**
+     * Blocks until the node is synchronized, for a limited time on the node's clock: in a cluster of the test kit that is in
+     * memory, this makes virtual time pass.
+     *
+     * @param timeout 1 ms to a day
+     * @return whether it is synchronized
+     * @throws IllegalArgumentException if the timeout is out of bounds
+     * @throws IllegalStateException for the reasons of {@link #whenSynchronized}
+     * @throws InterruptedException if the caller is interrupted meanwhile
+     */
+    boolean await(Duration timeout) throws InterruptedException;
 }

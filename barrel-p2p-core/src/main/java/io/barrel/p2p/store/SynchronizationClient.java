@@ -5,9 +5,13 @@ import io.barrel.p2p.replica.PartPort;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -17,12 +21,24 @@ public final class SynchronizationClient implements Synchronization {
     private final Supplier<Optional<? extends PartPort>> running;
     private final NotRunning notRunning;
     private final Clock clock;
+    private final Waiting waiting;
+
+    /** How a thread waits for a future on the node's clock. */
+    @FunctionalInterface
+    public interface Waiting {
+
+        /** As {@link CompletableFuture#get(long, java.util.concurrent.TimeUnit)}. */
+        void await(CompletableFuture<?> future, Duration atMost)
+                throws InterruptedException, ExecutionException, TimeoutException;
+    }
 
     /** Creates it for a node, which is empty while it does not run. */
-    public SynchronizationClient(Supplier<Optional<? extends PartPort>> running, NotRunning notRunning, Clock clock) {
+    public SynchronizationClient(
+            Supplier<Optional<? extends PartPort>> running, NotRunning notRunning, Clock clock, Waiting waiting) {
         this.running = running;
         this.notRunning = notRunning;
         this.clock = clock;
+        this.waiting = waiting;
     }
 
     @Override
@@ -32,8 +48,29 @@ public final class SynchronizationClient implements Synchronization {
 
     @Override
     public CompletionStage<Void> whenSynchronized() {
+        return awaitSynchronized(0).thenAccept(done -> {});
+    }
+
+    @Override
+    public boolean await(Duration timeout) throws InterruptedException {
+        if (timeout.compareTo(Duration.ofMillis(1)) < 0 || timeout.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("timeout must be from 1 ms to 1 day, not " + timeout);
+        }
+        CompletableFuture<Boolean> done = awaitSynchronized(timeout.toMillis());
+        try {
+            waiting.await(done, timeout);
+            return done.join();
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(
+                    Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
+        }
+    }
+
+    private CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
         return running.get()
-                .map(node -> node.awaitSynchronized(0).thenAccept(done -> {}))
+                .map(node -> node.awaitSynchronized(timeoutMillis))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new IllegalStateException(notRunning.cannot("wait for the synchronization"))));
     }

@@ -48,7 +48,9 @@ class ReplicaApplication implements ApplicationRunner {
     @EventListener
     void listening(WebServerInitializedEvent event) {
         LoggerFactory.getLogger(ReplicaApplication.class)
-                .info("replica is up: see http://localhost:{}/", event.getWebServer().getPort());
+                .info(
+                        "replica is up: see http://localhost:{}/",
+                        event.getWebServer().getPort());
     }
 
     @Override

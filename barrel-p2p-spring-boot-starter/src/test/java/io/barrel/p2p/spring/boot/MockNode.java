@@ -106,6 +106,8 @@ public final class MockNode {
     public final List<Subscribed> subscribers = new CopyOnWriteArrayList<>();
     public final Map<String, MessageHandler> handlers = new ConcurrentHashMap<>();
 
+    public final MockSynchronization sync = new MockSynchronization();
+
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile NodeState state = NodeState.JOINED;
     private volatile PeerAddress address = address(1);
@@ -156,6 +158,7 @@ public final class MockNode {
         given(node.schedules()).willReturn(leaders.schedules);
         given(node.reminders()).willReturn(leaders.reminders);
         given(node.maps()).willReturn(maps.maps);
+        given(node.synchronization()).willReturn(sync.synchronization);
         given(node.retire()).willReturn(CompletableFuture.completedStage(null));
         given(node.trustStore()).willReturn(trustStore);
         given(node.keyRotation()).willReturn(keyRotation);
@@ -174,7 +177,7 @@ public final class MockNode {
                     return null;
                 })
                 .when(node)
-                .stop();
+                .stop(any());
         given(node.subscribe(any(), any())).willAnswer(call -> {
             Class<?> type = call.getArgument(0);
             Consumer<? super NodeEvent> listener = call.getArgument(1);

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -43,6 +44,18 @@ public final class NodeCalls {
             Thread.currentThread().interrupt();
             throw P2pOperationException.unavailable("interrupted", "The application is stopping.");
         }
+    }
+
+    /** The answer if a map, reminder or job is not here: 404, or 503 from a running node that may just not have received it. */
+    public static P2pOperationException absent(BarrelP2p node, String error, String reason) {
+        SyncState state = node.synchronization().status().state();
+        if (state == SyncState.SYNCHRONIZED || state == SyncState.STOPPED) {
+            return P2pOperationException.notFound(error, reason);
+        }
+        return P2pOperationException.unavailable(
+                "not_synchronized",
+                "This node is not synchronized (" + state.word()
+                        + "), so it cannot tell whether that exists. Ask another node, or again later.");
     }
 
     /** Reads the name of a node from a path. Text that cannot be a name is answered as an unknown node. */

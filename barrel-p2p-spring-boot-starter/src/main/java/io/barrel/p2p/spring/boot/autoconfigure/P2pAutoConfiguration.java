@@ -137,8 +137,8 @@ public final class P2pAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(name = "p2pEngineLifecycle")
-    P2pEngineLifecycle p2pEngineLifecycle(BarrelP2p node) {
-        return new P2pEngineLifecycle(node);
+    P2pEngineLifecycle p2pEngineLifecycle(BarrelP2p node, Environment environment) {
+        return new P2pEngineLifecycle(node, shutdownPhase(environment));
     }
 
     @Bean
@@ -148,12 +148,16 @@ public final class P2pAutoConfiguration {
             ObjectProvider<WorkUnderWay> work,
             ObjectProvider<ClaimProperties> properties,
             Environment environment) {
-        Duration phase = Binder.get(environment)
-                .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
-                .orElse(Duration.ofSeconds(30));
         Duration patience =
                 properties.getIfAvailable(() -> ClaimProperties.DEFAULT).stopTimeout();
-        return new P2pLeaveLifecycle(node, work::stream, P2pLeaveLifecycle.within(phase, patience));
+        return new P2pLeaveLifecycle(
+                node, work::stream, P2pLeaveLifecycle.within(shutdownPhase(environment), patience));
+    }
+
+    private static Duration shutdownPhase(Environment environment) {
+        return Binder.get(environment)
+                .bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+                .orElse(Duration.ofSeconds(30));
     }
 
     /** Only for this context: each context that SpringApplication starts has its own readiness. */

@@ -1,21 +1,33 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
+import java.time.Duration;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * Starts the node before the task executors and the web server, and stops it after them, so that work which they finish during the shutdown
- * can still call the cluster.
+ * can still call the cluster, and the hand-over of maps and reminders includes its writes.
  */
 final class P2pEngineLifecycle implements SmartLifecycle {
 
     static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE - 1024;
 
-    private final BarrelP2p node;
+    /** How long a node may take to close its links and files after the hand-over. */
+    private static final Duration CLOSING = Duration.ofSeconds(2);
 
-    P2pEngineLifecycle(BarrelP2p node) {
+    /** The longest hand-over that a node accepts. */
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    private final BarrelP2p node;
+    private final Duration handOverTimeout;
+
+    /** Creates the lifecycle of a node that stops within a shutdown phase of that length. */
+    P2pEngineLifecycle(BarrelP2p node, Duration phase) {
         this.node = node;
+        Duration time = phase.compareTo(LONGEST) > 0 ? LONGEST : phase;
+        Duration half = time.isNegative() ? Duration.ZERO : time.dividedBy(2);
+        this.handOverTimeout = half.compareTo(CLOSING) < 0 ? half : time.minus(CLOSING);
     }
 
     @Override
@@ -25,7 +37,7 @@ final class P2pEngineLifecycle implements SmartLifecycle {
 
     @Override
     public void stop() {
-        node.stop();
+        node.stop(handOverTimeout);
     }
 
     @Override

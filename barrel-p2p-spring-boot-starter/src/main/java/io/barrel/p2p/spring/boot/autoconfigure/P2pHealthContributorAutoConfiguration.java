@@ -3,6 +3,8 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.health.HealthProperties;
 import io.barrel.p2p.spring.boot.health.P2pHealthIndicator;
+import io.barrel.p2p.spring.boot.replica.SyncGate;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -31,8 +33,10 @@ public final class P2pHealthContributorAutoConfiguration {
 
         @Bean
         @ConditionalOnMissingBean(name = {"p2pHealthIndicator", "p2pHealthContributor"})
-        P2pHealthIndicator p2pHealthContributor(BarrelP2p node, HealthProperties properties) {
-            return new P2pHealthIndicator(node, properties);
+        P2pHealthIndicator p2pHealthContributor(
+                BarrelP2p node, HealthProperties properties, ObjectProvider<SyncGate> gates) {
+            SyncGate gate = gates.getIfUnique();
+            return new P2pHealthIndicator(node, properties, () -> gate != null && gate.isNeeded());
         }
     }
 

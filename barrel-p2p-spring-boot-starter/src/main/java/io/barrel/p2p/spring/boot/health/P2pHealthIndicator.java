@@ -7,10 +7,13 @@ import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.store.StoreStatus;
+import io.barrel.p2p.store.SyncState;
+import io.barrel.p2p.store.SyncStatus;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -25,10 +28,11 @@ import org.springframework.boot.health.contributor.Status;
  *       service that lists only ready ones.
  *   <li>{@code OUT_OF_SERVICE}: fewer active peers than the minimum, left, or stopped; joining while all contacts that
  *       answer refuse this node, so that a rollout stops; or just started and still fetching the members and services
- *       of the cluster.
+ *       of the cluster, or its maps, reminders and jobs if the application uses them.
  *   <li>{@code DOWN}: isolated: it had peers and lost all of them, unless {@link HealthProperties#isolated} says otherwise;
  *       or jobs, reminders and maps cannot be written to
- *       disk, or were damaged there and not compared with another node since.
+ *       disk, or were damaged there and not compared with another node since; or the application waits for
+ *       more of them than its heap can hold.
  * </ul>
  */
 public class P2pHealthIndicator extends AbstractHealthIndicator {
@@ -36,21 +40,24 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     private final BarrelP2p node;
     private final int minimumPeers;
     private final Status isolated;
+    private final BooleanSupplier usesState;
     /** When the node started that was last reported as up. */
     private volatile @Nullable Instant servingStart;
 
     /**
      * Creates an indicator for the given node.
      *
+     * @param usesState whether the application uses maps, reminders or jobs
      * @throws InvalidConfigurationException if the minimum of peers is negative
      */
-    public P2pHealthIndicator(BarrelP2p node, HealthProperties properties) {
+    public P2pHealthIndicator(BarrelP2p node, HealthProperties properties, BooleanSupplier usesState) {
         super("P2P health check failed");
         this.minimumPeers = properties.minimumPeers();
         if (minimumPeers < 0) {
             throw new InvalidConfigurationException("health.minimum-peers", minimumPeers, "must not be negative");
         }
         this.node = node;
+        this.usesState = usesState;
         this.isolated = properties.isolated() == HealthProperties.Isolated.UP ? Status.UP : Status.DOWN;
     }
 
@@ -63,7 +70,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         }
         NodeInfo info = running.get();
         Views views = node.membership().views();
-        Status status = status(info, views.active().size());
+        SyncStatus sync = node.synchronization().status();
+        Status status = status(info, sync, views.active().size());
         if (status.equals(Status.UP)) {
             servingStart = info.startedAt();
         }
@@ -72,7 +80,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
                 .withDetail("activePeers", views.active().size())
                 .withDetail("passivePeers", views.passive().size())
                 .withDetail("minimumPeers", minimumPeers)
-                .withDetail("members", members());
+                .withDetail("members", members())
+                .withDetail("sync", details(sync));
         if (info.departedPeers() > 0) {
             builder.withDetail("departedPeers", info.departedPeers());
         }
@@ -91,6 +100,15 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         builder.withDetail("dataDir", info.dataDir().toString());
     }
 
+    private static Map<String, Object> details(SyncStatus sync) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("state", sync.state().word());
+        details.put("progress", sync.progress());
+        sync.horizon().ifPresent(horizon -> details.put("horizon", horizon.toString()));
+        sync.problem().ifPresent(problem -> details.put("problem", problem));
+        return details;
+    }
+
     /** How many members the cluster has, by status. */
     private Map<String, Integer> members() {
         Map<String, Integer> counts = new LinkedHashMap<>();
@@ -100,7 +118,7 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         return counts;
     }
 
-    private Status status(NodeInfo info, int activePeers) {
+    private Status status(NodeInfo info, SyncStatus sync, int activePeers) {
         // What a damaged file has lost is still to come from other nodes; one that is alone waits for none.
         boolean lacksEntries = node.store().damaged().isPresent()
                 && info.state() != NodeState.ALONE
@@ -108,6 +126,9 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
                 && (info.state() != NodeState.JOINED || info.catchingUp());
         if (node.store().problem().isPresent() || lacksEntries) {
             return Status.DOWN;
+        }
+        if (!sync.hasBeenSynchronized() && usesState.getAsBoolean()) {
+            return sync.state() == SyncState.FULL ? Status.DOWN : Status.OUT_OF_SERVICE;
         }
         if (info.catchingUp()) {
             return Status.OUT_OF_SERVICE;

@@ -3,9 +3,14 @@ package io.barrel.p2p.spring.boot.map;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapListener;
+import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
+import io.barrel.p2p.spring.boot.replica.StateUser;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -23,7 +28,7 @@ import org.springframework.util.ClassUtils;
  * {@link org.springframework.boot.context.properties.ConfigurationProperties} beans that use it are bound again, by
  * Spring Cloud if the application has it.
  */
-final class LiveProperties implements MapListener<String, String>, DisposableBean {
+final class LiveProperties implements MapListener<String, String>, StateUser, DisposableBean {
 
     static final String MAP = "properties";
 
@@ -37,6 +42,7 @@ final class LiveProperties implements MapListener<String, String>, DisposableBea
     private final ConfigurableApplicationContext context;
     private final LivePropertySource source;
     private final boolean cloud;
+    private final @Nullable ReplicatedMap<String, String> map;
     private final Subscription listening;
 
     /**
@@ -50,6 +56,7 @@ final class LiveProperties implements MapListener<String, String>, DisposableBea
         this.cloud = cloud;
         this.source = new LivePropertySource("barrelP2pMap", prefixes);
         if (prefixes.isEmpty()) {
+            this.map = null;
             this.listening = () -> {};
             return;
         }
@@ -59,18 +66,49 @@ final class LiveProperties implements MapListener<String, String>, DisposableBea
         } else {
             sources.addFirst(source);
         }
-        this.listening = maps.map(MAP, MapFormat.TEXT, MapFormat.TEXT).listen(this);
+        this.map = maps.map(MAP, MapFormat.TEXT, MapFormat.TEXT);
+        this.listening = map.listen(this);
     }
 
     @Override
-    public void changed(String property, String value) {
+    public boolean usesState() {
+        return map != null;
+    }
+
+    /** The listener runs on another thread and may be behind. */
+    @Override
+    public synchronized void catchUp() {
+        if (map != null) {
+            Map<String, String> now = map.snapshot();
+            now.forEach(this::set);
+            Set.copyOf(source.getSource().keySet()).stream()
+                    .filter(property -> !now.containsKey(property))
+                    .forEach(this::unset);
+        }
+    }
+
+    /** Prefers the current value, so that a late call does not undo {@link #catchUp}. */
+    @Override
+    public synchronized void changed(String property, String value) {
+        set(property, current(property).orElse(value));
+    }
+
+    @Override
+    public synchronized void removed(String property) {
+        current(property).ifPresentOrElse(value -> set(property, value), () -> unset(property));
+    }
+
+    private Optional<String> current(String property) {
+        return map == null ? Optional.empty() : map.get(property);
+    }
+
+    private void set(String property, String value) {
         if (source.takes(property) && !value.equals(source.getSource().put(property, value))) {
             bindAnew(property);
         }
     }
 
-    @Override
-    public void removed(String property) {
+    private void unset(String property) {
         if (source.getSource().remove(property) != null) {
             bindAnew(property);
         }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.map;
 
+import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
 import static io.barrel.p2p.spring.boot.actuate.NodeCalls.await;
 import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
 
@@ -80,8 +81,7 @@ final class MapContributor implements EndpointContributor {
 
     private MapsDescriptor.Content content(String name) {
         if (maps.maps().stream().noneMatch(map -> map.name().equals(name))) {
-            throw P2pOperationException.notFound(
-                    "unknown_map", "There is nothing in a map '" + P2pOperationException.shown(name) + "'.");
+            throw absent(node, "unknown_map", "There is nothing in a map '" + P2pOperationException.shown(name) + "'.");
         }
         return MapsDescriptor.Content.of(name, maps.map(name, SHOWN, SHOWN).snapshot(), properties.showValues());
     }

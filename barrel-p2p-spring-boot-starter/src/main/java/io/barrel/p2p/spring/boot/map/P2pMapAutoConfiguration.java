@@ -9,6 +9,7 @@ import io.barrel.p2p.spring.boot.autoconfigure.P2pListenerAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
+import io.barrel.p2p.spring.boot.replica.StateUser;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -44,6 +45,12 @@ public final class P2pMapAutoConfiguration {
     LiveProperties p2pLiveProperties(
             ConfigurableApplicationContext context, ReplicatedMaps maps, MapProperties properties) {
         return new LiveProperties(context, maps, properties.properties(), LiveProperties.CLOUD);
+    }
+
+    @Bean
+    @Lazy(false)
+    StateUser p2pDeclaredMaps(MapProperties properties) {
+        return () -> !properties.maps().isEmpty();
     }
 
     @Bean

@@ -6,15 +6,21 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * The memory for messages and broadcasts.
+ * The memory for messages and broadcasts, and for maps and reminders.
  *
  * @param heapPercent Share of the JVM's largest heap, in percent, that messages and broadcasts may take together while they wait, are handled or
  *     are kept.
+ * @param dataPercent Share of the JVM's largest heap, in percent, that maps and reminders may take; writes beyond it are refused.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".memory")
-public record MemoryProperties(@DefaultValue("60") int heapPercent) {
+public record MemoryProperties(
+        @DefaultValue("60") int heapPercent,
+        @DefaultValue("40") int dataPercent) {
 
     MemoryConfig config() {
-        return MemoryConfig.builder().heapPercent(heapPercent).build();
+        return MemoryConfig.builder()
+                .heapPercent(heapPercent)
+                .dataPercent(dataPercent)
+                .build();
     }
 }

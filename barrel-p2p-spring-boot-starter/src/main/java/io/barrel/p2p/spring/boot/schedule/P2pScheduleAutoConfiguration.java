@@ -43,7 +43,7 @@ public final class P2pScheduleAutoConfiguration {
     @Bean
     @Order(66)
     @ConditionalOnBean(P2pEndpoint.class)
-    ScheduleContributor p2pScheduleContributor(Schedules schedules) {
-        return new ScheduleContributor(schedules);
+    ScheduleContributor p2pScheduleContributor(BarrelP2p node, Schedules schedules) {
+        return new ScheduleContributor(node, schedules);
     }
 }

@@ -6,6 +6,7 @@ import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.MethodRegistrar;
 import io.barrel.p2p.spring.boot.method.Registration;
+import io.barrel.p2p.spring.boot.replica.StateUser;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,7 +15,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Declares the jobs of all beans with {@link P2pScheduled} methods. */
-final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> {
+final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> implements StateUser {
 
     /** Starts before the node, whose phase is far greater. */
     private static final int PHASE = 0;
@@ -44,6 +45,11 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> {
                         null);
             }
         });
+    }
+
+    @Override
+    public boolean usesState() {
+        return !jobs.isEmpty();
     }
 
     @Override

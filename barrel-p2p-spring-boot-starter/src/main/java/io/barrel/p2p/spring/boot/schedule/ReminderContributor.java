@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
 import static io.barrel.p2p.spring.boot.actuate.NodeCalls.await;
 import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
 
@@ -42,8 +43,10 @@ final class ReminderContributor implements EndpointContributor {
 
     private RemindersDescriptor.Content topic(String topic) {
         if (!reminders.topics().contains(topic)) {
-            throw P2pOperationException.notFound(
-                    "unknown_topic", "There are no reminders of a topic '" + P2pOperationException.shown(topic) + "'.");
+            throw absent(
+                    node,
+                    "unknown_topic",
+                    "There are no reminders of a topic '" + P2pOperationException.shown(topic) + "'.");
         }
         return RemindersDescriptor.Content.of(topic, reminders);
     }
@@ -54,7 +57,8 @@ final class ReminderContributor implements EndpointContributor {
         String change = call.required("change");
         return whileRunning(node, () -> {
             if (!carryOut(topic, name, change)) {
-                throw P2pOperationException.notFound(
+                throw absent(
+                        node,
                         "unknown_reminder",
                         "The topic has no reminder '" + P2pOperationException.shown(name)
                                 + "' to come, or its handler is at work.");

@@ -10,6 +10,7 @@ import io.barrel.p2p.spring.boot.method.MethodArguments;
 import io.barrel.p2p.spring.boot.method.MethodRegistrar;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.Registration;
+import io.barrel.p2p.spring.boot.replica.StateUser;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Has the {@link ReminderListener} methods of all beans handle their topics. */
-final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> {
+final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> implements StateUser {
 
     /** Starts before the node, whose phase is far greater. */
     private static final int PHASE = 0;
@@ -65,6 +66,11 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> 
                         null);
             }
         });
+    }
+
+    @Override
+    public boolean usesState() {
+        return !methods.isEmpty();
     }
 
     @Override

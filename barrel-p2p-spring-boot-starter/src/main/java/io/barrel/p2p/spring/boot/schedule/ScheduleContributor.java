@@ -1,5 +1,8 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
+
+import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
@@ -11,9 +14,11 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 @RegisterReflectionForBinding(SchedulesDescriptor.class)
 final class ScheduleContributor implements EndpointContributor {
 
+    private final BarrelP2p node;
     private final Schedules schedules;
 
-    ScheduleContributor(Schedules schedules) {
+    ScheduleContributor(BarrelP2p node, Schedules schedules) {
+        this.node = node;
         this.schedules = schedules;
     }
 
@@ -30,7 +35,6 @@ final class ScheduleContributor implements EndpointContributor {
                 return SchedulesDescriptor.Scheduled.withRuns(job);
             }
         }
-        throw P2pOperationException.notFound(
-                "unknown_job", "The cluster has no job '" + P2pOperationException.shown(name) + "'.");
+        throw absent(node, "unknown_job", "The cluster has no job '" + P2pOperationException.shown(name) + "'.");
     }
 }

@@ -3,6 +3,7 @@
 import {age, element, facts, mark} from "./dom.js";
 
 const STATES = {joined: "good", alone: "good", joining: "warn", isolated: "bad", left: "idle", stopped: "idle"};
+const SYNC_STATES = {synchronized: "good", waiting: "warn", synchronizing: "warn", full: "bad"};
 
 export const node = {
     id: "this-node",
@@ -21,6 +22,9 @@ export const node = {
                     pairs.push(["Up for", age(node.startedAt)]);
                 }
                 pairs.push(["Members", counts(members)]);
+                if (node.id && summary.sync) {
+                    pairs.push(["Data", data(summary.sync)]);
+                }
                 pairs.push(["Services", `${summary.services}`]);
                 pairs.push(["Connections", `${summary.connections}`]);
                 if (node.id) {
@@ -33,6 +37,11 @@ export const node = {
         };
     },
 };
+
+function data({state, progress, problem}) {
+    const percent = state === "synchronizing" ? ` ${Math.floor(100 * progress)} %` : "";
+    return element("span", {}, mark(state, SYNC_STATES[state] ?? "idle"), percent, problem ? ` ${problem}` : "");
+}
 
 function counts(members) {
     const others = ["suspect", "dead", "left"].filter((status) => members[status] > 0)

@@ -45,6 +45,7 @@ class P2pEndpointJmxTests {
                             "leaders",
                             "leader",
                             "shards",
+                            "sync",
                             "schedules",
                             "schedule",
                             "reminders",

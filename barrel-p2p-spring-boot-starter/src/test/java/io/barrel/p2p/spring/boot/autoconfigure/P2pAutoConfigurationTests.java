@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
@@ -69,7 +70,7 @@ class P2pAutoConfigurationTests {
             assertThat(context.getBean(KeyRotation.class)).isSameAs(mock.keyRotation);
             verify(mock.node).start();
         });
-        verify(mock.node).stop();
+        verify(mock.node).stop(any());
     }
 
     @Test

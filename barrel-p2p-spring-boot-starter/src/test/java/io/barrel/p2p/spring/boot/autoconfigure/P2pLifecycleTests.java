@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.inOrder;
 import static org.mockito.Mockito.mock;
@@ -16,6 +17,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mockito.InOrder;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -55,7 +58,7 @@ class P2pLifecycleTests {
             public void stop() {
                 running.set(mock.node.node().isPresent());
                 verify(mock.node).leave();
-                verify(mock.node, never()).stop();
+                verify(mock.node, never()).stop(any());
             }
 
             @Override
@@ -73,8 +76,17 @@ class P2pLifecycleTests {
 
         order.verify(mock.node).start();
         order.verify(mock.node).leave();
-        order.verify(mock.node).stop();
+        order.verify(mock.node).stop(any());
         assertThat(running).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30s, PT28S", "10s, PT8S", "1s, PT0.5S", "0s, PT0S"})
+    void handOverEndsInTimeToCloseWithinTheShutdownPhase(String phase, Duration handOver) {
+        runner.withPropertyValues("spring.lifecycle.timeout-per-shutdown-phase=" + phase)
+                .run(context -> assertThat(context).hasNotFailed());
+
+        verify(mock.node).stop(handOver);
     }
 
     @Test
@@ -88,7 +100,7 @@ class P2pLifecycleTests {
             verify(mock.node, times(2)).start();
         });
         verify(mock.node, times(2)).leave();
-        verify(mock.node, times(2)).stop();
+        verify(mock.node, times(2)).stop(any());
     }
 
     @Test
@@ -123,7 +135,7 @@ class P2pLifecycleTests {
     @Test
     void nodeThatIsStoppedAlreadyIsNotLeft() {
         P2pLeaveLifecycle lifecycle = started();
-        mock.node.stop();
+        mock.node.stop(Duration.ZERO);
         AtomicBoolean called = new AtomicBoolean();
 
         lifecycle.stop(() -> called.set(true));

@@ -117,6 +117,7 @@ class P2pPropertiesTests {
         values.put("gossip.queue-bytes", "17MB");
         values.put("gossip.listener-threads", "65");
         values.put("memory.heap-percent", "61");
+        values.put("memory.data-percent", "33");
         values.put("messaging.send-timeout", "11s");
         values.put("messaging.queue-bytes", "18MB");
         values.put("messaging.queue-length", "200");
@@ -128,6 +129,7 @@ class P2pPropertiesTests {
         values.put("proxy.cast-max-in-flight", "14");
         values.put("replica.anti-entropy-period", "33s");
         values.put("replica.max-clock-skew", "2m");
+        values.put("replica.tombstone-retention", "3d");
         values.put("roster.suspicion-timeout", "6s");
         values.put("roster.suspicion-min", "3s");
         values.put("roster.probe-period", "12s");
@@ -198,10 +200,7 @@ class P2pPropertiesTests {
                         .messaging(new MessagingConfig(Duration.ofSeconds(11), 18 << 20, 200, 8))
                         .channelGc(new ChannelGcConfig(Duration.ofSeconds(62), Duration.ofMinutes(4)))
                         .relay(new RelayConfig(12, Duration.ofSeconds(13), 14))
-                        .replica(new ReplicaConfig(
-                                Duration.ofSeconds(33),
-                                Duration.ofMinutes(2),
-                                ReplicaConfig.DEFAULT.tombstoneRetention()))
+                        .replica(new ReplicaConfig(Duration.ofSeconds(33), Duration.ofMinutes(2), Duration.ofDays(3)))
                         .roster(new RosterConfig(
                                 Duration.ofSeconds(6),
                                 Duration.ofSeconds(3),
@@ -210,7 +209,10 @@ class P2pPropertiesTests {
                         .with(ClaimConfig.builder()
                                 .arrivalTimeout(Duration.ofSeconds(21))
                                 .build())
-                        .with(MemoryConfig.builder().heapPercent(61).build())
+                        .with(MemoryConfig.builder()
+                                .heapPercent(61)
+                                .dataPercent(33)
+                                .build())
                         .with(ScheduleConfig.builder()
                                 .threads(9)
                                 .stopTimeout(Duration.ofSeconds(14))

@@ -62,7 +62,7 @@ class P2pServiceAutoConfigurationTests {
 
         assertThat(offeredAtLeave).isFalse();
         assertThat(offeredAtDrain).isFalse();
-        Mockito.verify(mock.node).stop();
+        Mockito.verify(mock.node).stop(any());
     }
 
     @Test

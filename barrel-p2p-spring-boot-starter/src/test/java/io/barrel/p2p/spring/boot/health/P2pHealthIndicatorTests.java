@@ -11,6 +11,7 @@ import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.health.HealthProperties.Isolated;
 import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreStatus;
+import io.barrel.p2p.store.SyncState;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -108,6 +109,30 @@ class P2pHealthIndicatorTests {
         assertThat(health(mock, 0).getDetails()).containsEntry("storeDamaged", "damaged-1");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "WAITING,       false, true,  OUT_OF_SERVICE",
+        "SYNCHRONIZING, false, true,  OUT_OF_SERVICE",
+        "FULL,          false, true,  DOWN",
+        "SYNCHRONIZING, true,  true,  UP",
+        "FULL,          true,  true,  UP",
+        "SYNCHRONIZING, false, false, UP"
+    })
+    void onlyTheFirstSynchronizationOfAnApplicationThatNeedsItAffectsTheStatus(
+            SyncState state, boolean earlier, boolean usesState, String status) {
+        MockNode mock = MockNode.in(NodeState.JOINED);
+        mock.sync.state = state;
+        mock.sync.earlier = earlier;
+
+        Health health =
+                new P2pHealthIndicator(mock.node, new HealthProperties(0, Isolated.DOWN), () -> usesState).health();
+
+        assertThat(health.getStatus().getCode()).isEqualTo(status);
+        assertThat(String.valueOf(health.getDetails().get("sync")))
+                .contains("state=" + state.word(), "progress=0.25")
+                .endsWith(state == SyncState.FULL ? "problem=the heap is too small}" : "Z}");
+    }
+
     @Test
     void stoppedNodeIsOutOfService() {
         Health health = health(new MockNode(), 0);
@@ -120,7 +145,8 @@ class P2pHealthIndicatorTests {
     void detailsTellViewsMembersAndWhereTheDataAre() {
         assertThat(health(MockNode.in(NodeState.JOINED), 0).getDetails())
                 .hasToString("{state=joined, activePeers=1, passivePeers=1, minimumPeers=0,"
-                        + " members={alive=1, suspect=0, dead=1, left=0}, dataDir=/data}");
+                        + " members={alive=1, suspect=0, dead=1, left=0},"
+                        + " sync={state=synchronized, progress=1.0, horizon=2025-12-23T03:04:05Z}, dataDir=/data}");
     }
 
     @Test
@@ -141,6 +167,6 @@ class P2pHealthIndicatorTests {
     }
 
     private static P2pHealthIndicator indicator(MockNode mock, int minimumPeers, Isolated isolated) {
-        return new P2pHealthIndicator(mock.node, new HealthProperties(minimumPeers, isolated));
+        return new P2pHealthIndicator(mock.node, new HealthProperties(minimumPeers, isolated), () -> true);
     }
 }

@@ -138,7 +138,7 @@ class P2pListenerTests {
                     .when(mock.node)
                     .stop();
         });
-        Mockito.verify(mock.node).stop();
+        Mockito.verify(mock.node).stop(any());
         assertThat(mock.subscribers).isEmpty();
     }
 

@@ -149,7 +149,7 @@ class P2pHandlerTests {
                     .when(mock.node)
                     .stop();
         });
-        Mockito.verify(mock.node).stop();
+        Mockito.verify(mock.node).stop(any());
         assertThat(mock.handlers).isEmpty();
     }
 
