@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.replica;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
@@ -72,8 +73,10 @@ public final class SyncGate {
 
     private void await(ConfigurableApplicationContext context, boolean untilSilence) {
         Duration nextError = Duration.ZERO;
+        boolean mayGiveUp = untilSilence;
         for (Duration waited = STEP; !step(context); waited = waited.plus(STEP)) {
             SyncStatus status = node.synchronization().status();
+            mayGiveUp = mayGiveUp && !hasAnswer(status, waited);
             if (status.state() == SyncState.FULL) {
                 if (waited.compareTo(nextError) > 0) {
                     nextError = waited.plus(ERROR_PERIOD);
@@ -82,7 +85,7 @@ public final class SyncGate {
                                     "The application does not become ready: {}",
                                     status.problem().orElse("its heap cannot hold the cluster's maps and reminders"));
                 }
-            } else if (untilSilence && waited.compareTo(SILENCE) >= 0 && isUnanswered(status)) {
+            } else if (mayGiveUp && waited.compareTo(SILENCE) >= 0 && !isCatchingUp()) {
                 log.atWarn()
                         .log(
                                 "No contact has answered for {} s: runners start without the cluster's maps, reminders and jobs."
@@ -100,12 +103,18 @@ public final class SyncGate {
         }
     }
 
-    /** A contact that has begun a handshake has answered, even if a busy machine needs longer to complete it. */
-    private boolean isUnanswered(SyncStatus status) {
-        return status.state() == SyncState.WAITING
-                && node.node()
-                        .filter(info -> info.catchingUp() || info.state() == NodeState.JOINED)
-                        .isEmpty();
+    /**
+     * Whether a contact has answered at some time. A node catches up for 3 s after its first dial, and longer only if something has arrived, such
+     * as the beginning of a handshake that a busy machine is slow to complete.
+     */
+    private boolean hasAnswer(SyncStatus status, Duration waited) {
+        return status.state() != SyncState.WAITING
+                || waited.compareTo(SILENCE.multipliedBy(2)) >= 0
+                || node.node().filter(info -> info.state() == NodeState.JOINED).isPresent();
+    }
+
+    private boolean isCatchingUp() {
+        return node.node().filter(NodeInfo::catchingUp).isPresent();
     }
 
     /** Waits for one step; whether the node is synchronized. */

@@ -73,11 +73,23 @@ class SyncGateTests {
         mock.become(NodeState.JOINING);
         mock.catchingUp = true;
         mock.sync.state = SyncState.WAITING;
-        at(8, () -> mock.sync.state = SyncState.SYNCHRONIZED);
+        at(10, () -> mock.catchingUp = false);
+        at(15, () -> mock.sync.state = SyncState.SYNCHRONIZED);
 
         run(User.class);
 
-        assertThat(steps).contains("runner 8");
+        assertThat(steps).contains("runner 15");
+    }
+
+    @Test
+    void contactWhoseLinkBreaksHasAnswered() {
+        mock.become(NodeState.ISOLATED);
+        at(1, () -> mock.sync.state = SyncState.WAITING);
+        at(15, () -> mock.sync.state = SyncState.SYNCHRONIZED);
+
+        run(User.class);
+
+        assertThat(steps).contains("runner 15");
     }
 
     @Test
@@ -104,11 +116,11 @@ class SyncGateTests {
     }
 
     private void at(int seconds, Runnable change) {
-        mock.sync.meanwhile = waited -> {
+        mock.sync.meanwhile = mock.sync.meanwhile.andThen(waited -> {
             if (waited.equals(Duration.ofSeconds(seconds))) {
                 change.run();
             }
-        };
+        });
     }
 
     private void run(Class<?> bean) {
