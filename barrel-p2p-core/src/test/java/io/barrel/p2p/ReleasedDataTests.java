@@ -33,12 +33,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories that three nodes of each release wrote. */
+@Tag("long")
 class ReleasedDataTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -201,8 +203,7 @@ class ReleasedDataTests {
         @ParameterizedTest
         @ValueSource(strings = {"n1", "n2", "n3"})
         void tombstoneIsRead(String name) {
-            LyingRuntime runtime = new LyingRuntime();
-            runtime.clock = new SkippingClock(NEXT_DAY);
+            NodeRuntime runtime = new TimeLapseRuntime(new SkippingClock(NEXT_DAY), 1);
             EntryStore store = runtime.store(base.resolve(name).resolve("data"));
             try {
                 assertThat(store.load().entries().values().stream().flatMap(List::stream))
@@ -259,11 +260,9 @@ class ReleasedDataTests {
         }
 
         private BarrelP2p start(NodeId name, SkippingClock clock) {
-            LyingRuntime runtime = new LyingRuntime();
-            runtime.clock = clock;
             return launch(
                     name,
-                    runtime,
+                    new TimeLapseRuntime(clock, 1),
                     BarrelP2pConfig.builder()
                             .with(ClaimConfig.builder()
                                     .arrivalTimeout(Duration.ofSeconds(1))

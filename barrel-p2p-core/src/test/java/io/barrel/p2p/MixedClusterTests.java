@@ -1,0 +1,336 @@
+package io.barrel.p2p;
+
+import static io.barrel.p2p.AcknowledgedWrites.keys;
+import static io.barrel.p2p.StateNode.REMINDERS;
+import static io.barrel.p2p.WriteLoad.MAP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import io.barrel.p2p.discovery.LogCapture;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Maps and reminders on nodes of e3651f1 and of today, over QUIC on loopback, judged by what was acknowledged. */
+@Tag("long")
+class MixedClusterTests {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MixedClusterTests.class);
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Long enough for each node to compare itself with another twice. */
+    private static final Duration THREE_PERIODS = Duration.ofSeconds(3 * StateNodeProgram.ANTI_ENTROPY_SECONDS);
+
+    private static final int TOMBSTONES = Integer.getInteger("mixed.tombstones", 10_000);
+
+    /** A run with a number of its own also waits for what takes a minute. */
+    private static final boolean MEASURING = Integer.getInteger("mixed.tombstones") != null;
+
+    /** Keep-alives and digests fit into this. A thousand tombstones do not. */
+    private static final long QUIET_BYTES_PER_PERIOD = 15_000;
+
+    private static final List<String> TABLES = List.of(MAP, REMINDERS);
+
+    @SuppressWarnings("NullAway.Init")
+    private static ReleasedCore released;
+
+    @TempDir
+    Path base;
+
+    /** Of all nodes. It begins in the past, because QUIC checks certificates with the clock of the system. */
+    private final SkippingClock clock = new SkippingClock(Instant.now().minus(Duration.ofDays(3)));
+
+    private final AcknowledgedWrites writes = new AcknowledgedWrites();
+    private final List<StateNode> running = new ArrayList<>();
+    private final LogCapture log = new LogCapture("io.barrel.p2p");
+
+    @BeforeAll
+    static void loadRelease(@TempDir Path directory) throws IOException {
+        released = new ReleasedCore(directory);
+    }
+
+    @AfterAll
+    static void unloadRelease() throws IOException {
+        released.close();
+    }
+
+    @AfterEach
+    void stopAll() {
+        log.close();
+        running.forEach(StateNode::stop);
+    }
+
+    @ParameterizedTest(name = "volumes: {0}")
+    @ValueSource(booleans = {true, false})
+    void rollingUpgradeUnderWritesLosesNothing(boolean volumes) throws InterruptedException, ExecutionException {
+        List<StateNode> old = Stream.of("a", "b", "c").map(this::startOld).toList();
+        awaitReady();
+        TABLES.forEach(table -> writes.put(old.get(0), table, keys("key", 1_000), "before"));
+        awaitAcknowledged();
+
+        try (WriteLoad load = new WriteLoad(writes, old)) {
+            for (StateNode node : old) {
+                load.awaitRequests();
+                if (volumes) {
+                    load.drain(node);
+                    stop(node);
+                }
+                StateNode successor = startNew(volumes ? node.name() : "new-" + node.name());
+                await().atMost(PATIENCE).until(successor::isReady);
+                load.add(successor);
+                if (!volumes) {
+                    load.drain(node);
+                    stop(node);
+                }
+            }
+            load.awaitRequests();
+        }
+
+        awaitAcknowledged();
+        assertNoWarnings();
+    }
+
+    @Test
+    void newNodeHandsOverToAnOldOneThatHasJustJoined() {
+        StateNode leaving = startNew("leaving");
+        writes.put(leaving, MAP, keys("key", 10_000), "value");
+        writes.put(leaving, REMINDERS, keys("key", 3_000), "payload");
+        StateNode old = startOld("old");
+        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(old::isReady);
+
+        stop(leaving);
+
+        awaitAcknowledged();
+        assertNoWarnings();
+        stop(old);
+        startOld("old");
+        awaitAcknowledged();
+    }
+
+    /**
+     * Nodes of e3651f1 that once stopped together take each entry for removed that a node lacks which has forgotten a later
+     * removal. Here that is a node with a past of its own.
+     */
+    @ParameterizedTest(name = "the new node runs meanwhile: {0}")
+    @ValueSource(booleans = {true, false})
+    void entriesThatOldNodesEraseAreRestoredFromANewOne(boolean meanwhile) {
+        // A node of e3651f1 looks for removals to forget once a minute, so the timers of this one run faster.
+        StateNode stranger = released.start("stranger", base.resolve("stranger"), List.of(), clock, 60);
+        try {
+            // Its past begins with its first write.
+            AcknowledgedWrites.awaitEach(TABLES, table -> stranger.put(table, "own", "value"));
+            StateNode first = startOld("a");
+            startOld("b");
+            startNew("new");
+            awaitReady();
+            TABLES.forEach(table -> writes.put(first, table, keys("key", 100), "value"));
+            awaitAcknowledgedForThreePeriods();
+            List.copyOf(running).forEach(this::stop);
+            forgetARemoval(stranger);
+        } finally {
+            stranger.stop();
+        }
+
+        List<StateNode> old = List.of(startOld("a"), startOld("b"));
+        if (meanwhile) {
+            startNew("new");
+        }
+        awaitReady();
+        startOld("stranger");
+        if (!meanwhile) {
+            await().atMost(PATIENCE)
+                    .untilAsserted(() -> assertThat(old)
+                            .flatMap(node -> TABLES.stream()
+                                    .map(table -> node.snapshot(table).size())
+                                    .toList())
+                            .as("only the entry of the stranger")
+                            .containsOnly(1));
+            startNew("new");
+        }
+
+        awaitAcknowledgedForThreePeriods();
+    }
+
+    private void forgetARemoval(StateNode node) {
+        for (String table : TABLES) {
+            writes.put(node, table, List.of("own", "removed"), "value");
+            writes.remove(node, table, List.of("removed"));
+        }
+        clock.skip(Duration.ofHours(3));
+        await().atMost(PATIENCE).until(() -> node.entriesOnDisk() == TABLES.size());
+        // Its own time of day has run ahead with its timers.
+        clock.skip(Duration.ofHours(3));
+    }
+
+    @Test
+    void oldRemovalsTakeEffectOnAnOldNodeAndTheClusterGoesQuiet() {
+        StateNode before = startNew("new");
+        StateNode stale = startOld("stale");
+        awaitReady();
+        List<String> removed = keys("removed", 50);
+        for (String table : List.of(MAP, REMINDERS, "cleared")) {
+            writes.put(stale, table, removed, "value");
+            writes.put(stale, table, keys("kept", 50), "value");
+        }
+        awaitAcknowledged();
+        stop(stale);
+        TABLES.forEach(table -> writes.remove(before, table, removed));
+        writes.clear(before, "cleared");
+        writes.remove(before, MAP, keys("tombstone", TOMBSTONES));
+        AcknowledgedWrites.awaitEach(keys("finished", TOMBSTONES / 25), before::fire);
+        await().atMost(PATIENCE).until(() -> before.unfinished() == 0);
+        stop(before);
+        clock.skip(Duration.ofDays(2));
+
+        StateNode today = startNew("new");
+        StateNode empty = startOld("empty");
+        awaitAcknowledged();
+        awaitQuiet(today);
+        assertThat(today.entriesOnDisk()).isGreaterThan(TOMBSTONES + TOMBSTONES / 25);
+        assertThat(empty.entriesOnDisk()).isEqualTo(100);
+        assertThat(today.bytesTransferred()).isLessThan(200_000);
+
+        StateNode returned = startOld("stale");
+        awaitReady();
+        awaitAcknowledgedForThreePeriods();
+        assertThat(returned.entriesOnDisk()).as("the 300 keys that it had").isLessThanOrEqualTo(300);
+        if (MEASURING) {
+            LOG.info("With the stale node: {} bytes a period", awaitTraffic(today, Long.MAX_VALUE));
+            // It keeps the tombstones that it was sent for an hour, and then forgets them within a minute of real time.
+            clock.skip(Duration.ofHours(2));
+            awaitQuiet(today);
+            assertAcknowledged();
+        }
+        assertNoWarnings();
+    }
+
+    private static void awaitQuiet(StateNode node) {
+        long bytes = awaitTraffic(node, QUIET_BYTES_PER_PERIOD);
+        LOG.info(
+                "Quiet with {} entries on disk: {} bytes a period, {} since the start",
+                node.entriesOnDisk(),
+                bytes,
+                node.bytesTransferred());
+    }
+
+    /** Waits until a node transfers fewer bytes in a period than a limit, on average over three, and returns how many. */
+    private static long awaitTraffic(StateNode node, long limit) {
+        AtomicLong total = new AtomicLong(node.bytesTransferred());
+        return await().pollInterval(THREE_PERIODS)
+                .atMost(PATIENCE)
+                .until(
+                        () -> {
+                            long now = node.bytesTransferred();
+                            return (now - total.getAndSet(now)) / 3;
+                        },
+                        bytes -> bytes < limit);
+    }
+
+    @Test
+    void upgradeIsTakenBackAndDoneAgain() {
+        StateNode stale = startOld("stale");
+        StateNode first = startNew("node");
+        awaitReady();
+        TABLES.forEach(table -> writes.put(first, table, keys("key", 100), "value"));
+        awaitAcknowledged();
+        stop(stale);
+        TABLES.forEach(table -> writes.remove(first, table, keys("key", 40)));
+        stop(first);
+        clock.skip(Duration.ofDays(2));
+
+        // The first 40 tombstones are archived now, the next 10 are recent.
+        StateNode today = startNew("node");
+        TABLES.forEach(table -> writes.remove(today, table, keys("key", 50).subList(40, 50)));
+        for (int size : List.of(1_000, 5_000, 60_000)) {
+            writes.put(today, MAP, keys(size + " bytes ", 5), "x".repeat(size));
+        }
+        today.declareJob();
+        List<Instant> runs = await().atMost(PATIENCE).until(today::jobRuns, times -> !times.isEmpty());
+        stop(today);
+
+        StateNode old = startOld("node");
+        awaitAcknowledged();
+        await().atMost(PATIENCE).until(() -> old.jobRuns().containsAll(runs));
+        for (String table : TABLES) {
+            writes.put(old, table, keys("key", 10), "over an archived tombstone");
+            writes.put(old, table, keys("more", 10), "value");
+            writes.remove(old, table, keys("key", 60).subList(50, 60));
+        }
+        writes.put(old, MAP, keys("5000 bytes ", 2), "y".repeat(50_000));
+        writes.remove(old, MAP, keys("60000 bytes ", 2));
+        stop(old);
+
+        StateNode again = startNew("node");
+        awaitAcknowledged();
+        await().atMost(PATIENCE).until(() -> again.jobRuns().containsAll(runs));
+        // It still has the entries that only the archived tombstones remove.
+        startOld("stale");
+        awaitReady();
+        awaitAcknowledged();
+        assertNoWarnings();
+    }
+
+    /** Starts a node of e3651f1, which joins the node that started last, if one runs. A name keeps its directory. */
+    private StateNode startOld(String name) {
+        return add(released.start(name, base.resolve(name), contacts(), clock, 1));
+    }
+
+    private StateNode startNew(String name) {
+        return add(new StateNodeProgram(name, base.resolve(name), contacts(), clock, 1));
+    }
+
+    private List<String> contacts() {
+        return running.isEmpty()
+                ? List.of()
+                : List.of(running.get(running.size() - 1).contact());
+    }
+
+    private StateNode add(StateNode node) {
+        running.add(node);
+        return node;
+    }
+
+    private void stop(StateNode node) {
+        running.remove(node);
+        node.stop();
+    }
+
+    private void awaitReady() {
+        await().atMost(PATIENCE).until(() -> running.stream().allMatch(StateNode::isReady));
+    }
+
+    private void awaitAcknowledged() {
+        await().atMost(PATIENCE).untilAsserted(this::assertAcknowledged);
+    }
+
+    private void awaitAcknowledgedForThreePeriods() {
+        await().during(THREE_PERIODS).atMost(PATIENCE).untilAsserted(this::assertAcknowledged);
+    }
+
+    private void assertNoWarnings() {
+        assertThat(log.warnings()).isEmpty();
+        assertThat(log.messages(Level.ERROR)).isEmpty();
+    }
+
+    private void assertAcknowledged() {
+        running.forEach(writes::assertHeldBy);
+    }
+}
