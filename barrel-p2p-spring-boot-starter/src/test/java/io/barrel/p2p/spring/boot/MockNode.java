@@ -63,7 +63,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.mockito.Mockito;
+import org.mockito.stubbing.Answer;
 
 /** A node without an engine: what it answers is fixed, what it is asked is recorded. */
 public final class MockNode {
@@ -172,12 +174,12 @@ public final class MockNode {
                 })
                 .when(node)
                 .start();
-        doAnswer(call -> {
-                    running.set(false);
-                    return null;
-                })
-                .when(node)
-                .stop(any());
+        Answer<@Nullable Void> stopping = call -> {
+            running.set(false);
+            return null;
+        };
+        doAnswer(stopping).when(node).stop();
+        doAnswer(stopping).when(node).stop(any());
         given(node.subscribe(any(), any())).willAnswer(call -> {
             Class<?> type = call.getArgument(0);
             Consumer<? super NodeEvent> listener = call.getArgument(1);

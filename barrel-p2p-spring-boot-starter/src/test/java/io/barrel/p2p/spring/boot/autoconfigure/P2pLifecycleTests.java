@@ -135,7 +135,7 @@ class P2pLifecycleTests {
     @Test
     void nodeThatIsStoppedAlreadyIsNotLeft() {
         P2pLeaveLifecycle lifecycle = started();
-        mock.node.stop(Duration.ZERO);
+        mock.node.stop();
         AtomicBoolean called = new AtomicBoolean();
 
         lifecycle.stop(() -> called.set(true));
