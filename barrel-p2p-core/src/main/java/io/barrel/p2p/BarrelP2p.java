@@ -1,5 +1,7 @@
 package io.barrel.p2p;
 
+import io.barrel.p2p.backup.Backups;
+import io.barrel.p2p.backup.BackupsClient;
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.engine.MemoryConfig;
@@ -100,6 +102,7 @@ public final class BarrelP2p implements AutoCloseable {
     private final Streams streams;
     private final StoreStatus store = new StoreStatus();
     private final SynchronizationClient synchronization;
+    private final Backups backups;
     private final Memory memory;
     private final MeterBinder metrics;
 
@@ -115,6 +118,7 @@ public final class BarrelP2p implements AutoCloseable {
         MemoryConfig shares = MemoryConfig.of(config.parts());
         this.memory = Memory.ofHeap(shares.heapPercent(), shares.dataPercent());
         this.synchronization = new SynchronizationClient(this::running, notRunning, runtime.clock(), runtime::await);
+        this.backups = new BackupsClient(this::running, synchronization, notRunning, config.dataDir(), runtime.clock());
         this.subscribers =
                 new Subscribers(config.gossip(), statistics.gossipDropped(), runtime.clock()::millis, memory.heard());
         this.membership = new MembershipClient<>(
@@ -326,6 +330,11 @@ public final class BarrelP2p implements AutoCloseable {
     /** Whether this node can write jobs, reminders and maps to its disk. The same object over restarts. */
     public StoreStatus store() {
         return store;
+    }
+
+    /** Backups of the store, and export and import of maps and reminders. The same object over restarts. */
+    public Backups backups() {
+        return backups;
     }
 
     /** Whether this node has the maps, reminders and jobs of its cluster. The same object over restarts. */

@@ -44,6 +44,7 @@ class ArchitectureTests {
             List.of("transport", "discovery"),
             List.of("transport.quic", "address", "loop", "metrics"),
             List.of("contacts", "access", "delivery", "links", "store", "file"),
+            List.of("backup"),
             List.of("engine"),
             List.of(FACADE));
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.engine;
 import io.barrel.p2p.access.Admissions;
 import io.barrel.p2p.access.NodeAuthenticator;
 import io.barrel.p2p.access.Revoking;
+import io.barrel.p2p.backup.BackupPort;
 import io.barrel.p2p.claim.ClaimPort;
 import io.barrel.p2p.delivery.Publications;
 import io.barrel.p2p.discovery.ContactSpec;
@@ -51,6 +52,7 @@ import io.barrel.p2p.transport.TransportStatistics;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +69,8 @@ import org.slf4j.LoggerFactory;
  * cannot be started again.
  */
 public final class NodeEngine
-        implements GossipPort,
+        implements BackupPort,
+                GossipPort,
                 MembershipPort<ContactSpec>,
                 MessagingPort,
                 ServicePort,
@@ -189,7 +192,7 @@ public final class NodeEngine
 
     /** Gives the replicated parts what they had on disk. The transport must not be open yet. */
     public void restore() {
-        store.restore(parts.store().content());
+        store.restore(parts.store().takeContent());
     }
 
     /** Begins to join. The transport must be open. */
@@ -312,6 +315,17 @@ public final class NodeEngine
     @Override
     public CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
         return sync.awaitSynchronized(timeoutMillis);
+    }
+
+    @Override
+    public void backup(Path to) {
+        parts.store().store().backup(to);
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future, Duration atMost)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        parts.runtime().await(future, atMost);
     }
 
     private void feed(NodeInput input) {

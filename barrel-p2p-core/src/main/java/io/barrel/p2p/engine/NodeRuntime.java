@@ -46,7 +46,7 @@ public interface NodeRuntime {
 
     /** Where entries of replicated parts are kept, in the data directory of the node. Opened later. */
     default EntryStore store(Path dataDirectory) {
-        return new SqliteStore(dataDirectory.resolve("store"), clock(), Version.current());
+        return new SqliteStore(dataDirectory.resolve(SqliteStore.DIRECTORY), clock(), Version.current());
     }
 
     /** The wall clock. */

@@ -16,7 +16,6 @@ import org.slf4j.event.Level;
 /** Logs what happens to the synchronization and the hand-over of a node. On the loop. */
 final class SyncLog {
 
-    
     private static final Logger log = LoggerFactory.getLogger(SyncLog.class);
 
     private final NodeId self;

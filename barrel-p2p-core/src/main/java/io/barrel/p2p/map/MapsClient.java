@@ -31,7 +31,7 @@ public final class MapsClient implements ReplicatedMaps {
     /** Runs a task after a second. */
     private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
-    private static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
+    static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
 
     private final Supplier<Optional<? extends PartPort>> running;
     private final Executor executor;

@@ -7,6 +7,7 @@ import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.DurablePart;
+import io.barrel.p2p.replica.ImportCommand;
 import io.barrel.p2p.replica.Lives;
 import io.barrel.p2p.replica.LwwMap;
 import io.barrel.p2p.replica.LwwPart;
@@ -17,6 +18,7 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +112,31 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         if (command instanceof MapChange.Clear clear) {
             return writeTombstone(MapEntryCodec.encode(new MapKey(clear.map(), ByteString.EMPTY)), now);
         }
+        if (command instanceof SnapshotCommand snapshot) {
+            return snapshot.apply(map().replica());
+        }
+        if (command instanceof ImportCommand entries) {
+            return entries.apply(
+                    map().replica(),
+                    entry -> rules.isCleared(MapEntryCodec.key(entry.key()).map(), entry.version()),
+                    (entry, asNew) -> importEntry(entry, asNew, now),
+                    ports);
+        }
         throw new UnhandledCaseException(command);
+    }
+
+    private Answer importEntry(ReplicaEntry entry, boolean asNew, long now) {
+        ByteString key = entry.key();
+        MapValue value =
+                Optional.ofNullable(entry.value()).flatMap(MapEntryCodec::value).orElse(null);
+        Function<@Nullable ByteString, Answer> write = bytes -> {
+            if (asNew) {
+                return bytes == null ? writeTombstone(key, now) : write(key, bytes, now);
+            }
+            map().handle(new ReplicaInput.Put(new ReplicaEntry(key, entry.version(), bytes)), now);
+            return Answer.DONE;
+        };
+        return value == null ? write.apply(null) : put(key, value.bytes(), value.expiresAt(), 0, write::apply);
     }
 
     private Answer put(MapChange.Put put, long now) {
@@ -119,19 +146,21 @@ public final class MapsReplica extends LwwPart implements DurablePart {
                     + " on (max-entries)");
         }
         ByteString key = MapEntryCodec.encode(new MapKey(put.map(), put.key()));
+        long expiresAt = put.liveMillis() == 0 ? 0 : ports.wallMillis().getAsLong() + put.liveMillis();
+        return put(key, put.value(), expiresAt, put.whileHere() ? lives.own() : 0, bytes -> write(key, bytes, now));
+    }
+
+    /** Has a value written if the limits of all maps allow it. */
+    private Answer put(
+            ByteString key, ByteString content, long expiresAt, long life, Function<ByteString, Answer> write) {
         ReplicaEntry before = map().replica().get(key);
         if ((before == null || before.isTombstone()) && map().replica().counted() >= ReplicatedMaps.MAX_ENTRIES) {
             return Answer.full("all maps together have " + ReplicatedMaps.MAX_ENTRIES + " keys, and take no more");
         }
-        long expiresAt = put.liveMillis() == 0 ? 0 : ports.wallMillis().getAsLong() + put.liveMillis();
-        MapValue value = new MapValue(
-                put.value(),
-                expiresAt,
-                expiresAt == 0 ? 0 : forgottenFrom(before, expiresAt),
-                put.whileHere() ? lives.own() : 0);
-        ByteString bytes = MapEntryCodec.encode(value);
+        ByteString bytes = MapEntryCodec.encode(
+                new MapValue(content, expiresAt, expiresAt == 0 ? 0 : forgottenFrom(before, expiresAt), life));
         return map().replica().fits(key, bytes.size())
-                ? write(key, bytes, now)
+                ? write.apply(bytes)
                 : Answer.full(sync().memory().full());
     }
 

@@ -38,9 +38,9 @@ final class DurableStore extends Store {
     private boolean clearArrived;
 
     /** Whether any has come since the last sweep began, and whether the room that it frees is needed soon. */
- private boolean cleared;
+    private boolean cleared;
 
- private boolean clearFreesRoom;
+    private boolean clearFreesRoom;
     private long overflows;
 
     DurableStore(
@@ -205,7 +205,7 @@ final class DurableStore extends Store {
             count(after, 1);
             if (rules.isClear(after) && !after.equals(before)) {
                 cleared = true;
- clearArrived |= after.isArchived();
+                clearArrived |= after.isArchived();
                 clearFreesRoom |= memory.used() > memory.most() / 2 || counted() > maxEntries / 4;
             }
         }

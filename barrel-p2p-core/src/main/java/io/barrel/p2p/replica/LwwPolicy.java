@@ -51,10 +51,12 @@ final class LwwPolicy implements ReplicaPolicy {
     }
 
     @Override
- public long writtenAt(ReplicaEntry entry) { return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0)); }
+    public long writtenAt(ReplicaEntry entry) {
+        return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0));
+    }
 
-@Override
- public boolean isAhead(ByteString version) {
+    @Override
+    public boolean isAhead(ByteString version) {
         return clock.isAhead(ReplicaPolicy.stamp(version, 0));
     }
 
@@ -73,7 +75,7 @@ final class LwwPolicy implements ReplicaPolicy {
      * never behind a stamp it has seen: so a wall clock that is behind does not keep tombstones for longer.
      */
     boolean isOld(ReplicaEntry tombstone) {
-        
+
         return HybridClock.millis(clock.now()) - writtenAt(tombstone) > maxAgeMillis();
     }
 

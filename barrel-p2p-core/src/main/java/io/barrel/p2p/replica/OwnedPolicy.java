@@ -59,9 +59,11 @@ final class OwnedPolicy implements ReplicaPolicy {
     }
 
     @Override
- public long writtenAt(ReplicaEntry entry) { return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), Long.BYTES)); }
+    public long writtenAt(ReplicaEntry entry) {
+        return HybridClock.millis(ReplicaPolicy.stamp(entry.version(), Long.BYTES));
+    }
 
-/** Any entry may expire, because that depends on its owner. */
+    /** Any entry may expire, because that depends on its owner. */
     @Override
     public boolean mayExpire(ReplicaEntry entry) {
         return true;

@@ -35,11 +35,11 @@ final class Removals {
     }
 
     /** All entries were counted. Decides which removals are forgotten earlier the next time. */
-void counted() {
+    void counted() {
         int surplus = byMinute.values().stream().mapToInt(Integer::intValue).sum() - most;
         forgottenBefore = 0;
         for (Map.Entry<Long, Integer> minute : byMinute.entrySet()) {
-            if (surplus <= 0 ) {
+            if (surplus <= 0) {
                 break;
             }
             surplus -= minute.getValue();

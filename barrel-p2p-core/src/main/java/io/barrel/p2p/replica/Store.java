@@ -16,14 +16,14 @@ class Store {
     final Consumer<ReplicaOutput> outputs;
     final int maxEntries;
     private final Removals removals;
- private long refused;
+    private long refused;
 
     Store(ReplicaPolicy policy, Consumer<ReplicaOutput> outputs, int maxEntries) {
         this.tree = new DigestTree(policy::mayExpire);
         this.policy = policy;
         this.outputs = outputs;
         this.maxEntries = maxEntries;
- this.removals = new Removals(policy, maxEntries);
+        this.removals = new Removals(policy, maxEntries);
     }
 
     final long refused() {
@@ -160,13 +160,20 @@ class Store {
     }
 
     /** A sweep begins. Returns which entries it must see. */
- DigestTree.Scope beginSweep() { return DigestTree.Scope.EXPIRABLE; }
+    DigestTree.Scope beginSweep() {
+        return DigestTree.Scope.EXPIRABLE;
+    }
 
     /** Removes what has expired among the next entries of a sweep. */
     void sweep(List<ReplicaEntry> entries) {
-        entries.stream().filter(entry -> policy.isExpired(entry) || removals.isTooMany(entry)).toList().forEach(this::expire);
+        entries.stream()
+                .filter(entry -> policy.isExpired(entry) || removals.isTooMany(entry))
+                .toList()
+                .forEach(this::expire);
     }
 
     /** A sweep has seen all entries. */
-    void endSweep() { removals.counted(); }
+    void endSweep() {
+        removals.counted();
+    }
 }

@@ -25,7 +25,7 @@ final class Sweeper {
     private final Consumer<ReplicaOutput> outputs;
     private ByteString cursor = ByteString.EMPTY;
     private DigestTree.Scope scope = DigestTree.Scope.EXPIRABLE;
- private boolean armed;
+    private boolean armed;
 
     /** Whether the sweep that is under way, or for which the timer is set, is an urgent one. */
     private boolean urgent;
@@ -52,8 +52,8 @@ final class Sweeper {
             scope = store.beginSweep();
         }
         List<ReplicaEntry> slice = new ArrayList<>();
-        boolean finished = store.tree.walk(
-                scope, Prefix.ROOT, cursor, entry -> slice.add(entry) && slice.size() < SLICE);
+        boolean finished =
+                store.tree.walk(scope, Prefix.ROOT, cursor, entry -> slice.add(entry) && slice.size() < SLICE);
         cursor = finished ? ByteString.EMPTY : slice.get(slice.size() - 1).key();
         store.sweep(slice);
         if (finished) {

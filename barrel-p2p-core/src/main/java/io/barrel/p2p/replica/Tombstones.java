@@ -46,8 +46,8 @@ final class Tombstones {
     private long clearCutoff;
     private boolean archivesEarly;
 
-/** No archived removal is older than this. */
- private long oldestArchived = Long.MAX_VALUE;
+    /** No archived removal is older than this. */
+    private long oldestArchived = Long.MAX_VALUE;
 
     Tombstones(ReplicaConfig config, DurableRules rules, SyncPorts ports) {
         this.rules = rules;
@@ -67,7 +67,9 @@ final class Tombstones {
         count += sign;
         if (removal.isArchived()) {
             archivedBytes += (long) sign * bytes;
- if (sign > 0) { stays(removal); }
+            if (sign > 0) {
+                stays(removal);
+            }
         } else {
             activeBytes += (long) sign * bytes;
         }

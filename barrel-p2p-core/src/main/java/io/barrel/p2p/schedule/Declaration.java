@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Declaration(String recurrence, Missed missed, long notLaterMillis, int attempts, ByteString payload) {
 
-    private static final int LONGEST_TEXT = 500;
+    static final int LONGEST_TEXT = 500;
 
     /** The definition of a job. */
     Declaration(String recurrence, Missed missed, long notLaterMillis, int attempts) {

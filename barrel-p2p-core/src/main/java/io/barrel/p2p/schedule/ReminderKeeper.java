@@ -212,10 +212,22 @@ final class ReminderKeeper {
                 && topics.values().stream().filter(ReminderTopic::isInUse).count() >= Reminders.MAX_TOPICS;
     }
 
-    Answer tell(ReminderCommand command) {
-        if (command instanceof ReminderCommand.Set && isOneTooMany(command.topic())) {
+    /** Whether the numbers of topics and reminders allow a reminder to be set; if not, the answer says why. */
+    Answer hasRoomFor(String topic, String name) {
+        if (isOneTooMany(topic)) {
             return Answer.full("the cluster has " + Reminders.MAX_TOPICS
                     + " topics, which is the maximum; what differs from reminder to reminder belongs in the name");
+        }
+        if (pending >= Reminders.MAX_REMINDERS && count(view.get(topic, name)) == 0) {
+            return Answer.full("the cluster has " + Reminders.MAX_REMINDERS + " reminders, which is the maximum");
+        }
+        return Answer.DONE;
+    }
+
+    Answer tell(ReminderCommand command) {
+        Answer room = command instanceof ReminderCommand.Set set ? hasRoomFor(set.topic(), set.name()) : Answer.DONE;
+        if (room.outcome() != Answer.Outcome.DONE) {
+            return room;
         }
         ReminderTopic topic = topic(command.topic());
         if (command instanceof ReminderCommand.Handle) {
@@ -227,10 +239,6 @@ final class ReminderKeeper {
             handled.remove(command.topic());
             topic.quit();
         } else if (command instanceof ReminderCommand.Set set) {
-            ScheduleEntry held = topic.entries().entry(set.name());
-            if (pending >= Reminders.MAX_REMINDERS && count(held == null ? null : held.state()) == 0) {
-                return Answer.full("the cluster has " + Reminders.MAX_REMINDERS + " reminders, which is the maximum");
-            }
             topic.entries().declare(set.name(), set.state());
         } else if (command instanceof ReminderCommand.Cancel cancel) {
             return cancel(topic.entries(), cancel);

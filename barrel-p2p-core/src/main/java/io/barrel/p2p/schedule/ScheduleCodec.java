@@ -48,16 +48,18 @@ final class ScheduleCodec {
         return ByteString.copyFromUtf8(topic + SEPARATOR + name);
     }
 
+    /** The version of an entry. */
+    static ByteString version(long revision, int step, NodeId writer) {
+        ByteBuffer numbers =
+                ByteBuffer.allocate(NUMBERS).putLong(revision).putInt(step).flip();
+        return ByteString.copyFrom(numbers).concat(ByteString.copyFromUtf8(writer.value()));
+    }
+
     /** The entry of a job. */
     static ReplicaEntry encode(ScheduleEntry entry, JobState state) {
-        ByteBuffer numbers = ByteBuffer.allocate(NUMBERS)
-                .putLong(entry.revision())
-                .putInt(entry.step())
-                .flip();
         return new ReplicaEntry(
                 key(entry.topic(), entry.name()),
-                ByteString.copyFrom(numbers)
-                        .concat(ByteString.copyFromUtf8(entry.writer().value())),
+                version(entry.revision(), entry.step(), entry.writer()),
                 value(state)
                         .setForgottenFrom(entry.forgottenFrom())
                         .setRuns(entry.runs())

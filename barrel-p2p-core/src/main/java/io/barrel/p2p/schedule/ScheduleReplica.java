@@ -10,6 +10,7 @@ import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.DurablePart;
+import io.barrel.p2p.replica.ImportCommand;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.PartOutput;
@@ -19,6 +20,7 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
 import java.util.ArrayList;
@@ -45,6 +47,7 @@ public final class ScheduleReplica implements DurablePart {
 
     private final Consumer<PartOutput> outputs;
     private final Replica replica;
+    private final PartPorts ports;
 
     private final Entries jobs;
     private final Set<String> changed = new LinkedHashSet<>();
@@ -68,6 +71,7 @@ public final class ScheduleReplica implements DurablePart {
             ClaimView claims,
             Consumer<PartOutput> outputs) {
         this.outputs = outputs;
+        this.ports = ports;
         SchedulePolicy policy = new SchedulePolicy(ports.clock(), ports.wallMillis());
         this.replica = new Replica(replica, policy, policy, sync, ports.random(), this::carryOut);
         this.retirement = new Retirement(config.stopTimeout().toMillis());
@@ -197,6 +201,13 @@ public final class ScheduleReplica implements DurablePart {
         }
         if (command instanceof ReminderCommand of) {
             return reminders.tell(of);
+        }
+        if (command instanceof SnapshotCommand snapshot) {
+            return snapshot.apply(replica);
+        }
+        if (command instanceof ImportCommand entries) {
+            return entries.apply(
+                    replica, entry -> false, new ReminderImport(replica, reminders, ports, this::put), ports);
         }
         if (command instanceof ScheduleCommand.Declare declare) {
             if (jobs.entry(declare.job()) == null && jobs.all().size() >= Schedules.MAX_JOBS) {

@@ -3,6 +3,7 @@ package io.barrel.p2p.store;
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import com.google.protobuf.ByteString;
+import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +52,7 @@ final class Database implements AutoCloseable {
             "PRAGMA fullfsync=1");
 
     /** Holds archived entries. A file may lack it, and earlier versions do not read it. */
-    private static final String ARCHIVE = "archive";
+    static final String ARCHIVE = "archive";
 
     private static final String CREATE_ARCHIVE = "CREATE TABLE IF NOT EXISTS archive (part TEXT NOT NULL,"
             + " key BLOB NOT NULL, version BLOB NOT NULL, value BLOB, hash INTEGER NOT NULL, PRIMARY KEY (part, key))"
@@ -77,6 +78,7 @@ final class Database implements AutoCloseable {
     static Database open(Path file) throws SQLException {
         return open(
                 file.toUri().toString(),
+                SETTINGS,
                 "PRAGMA journal_mode=WAL",
                 "PRAGMA wal_autocheckpoint=" + LOG_BYTES / PAGE_BYTES,
                 "PRAGMA journal_size_limit=" + LOG_BYTES);
@@ -84,11 +86,20 @@ final class Database implements AutoCloseable {
 
     /** Opens an empty file that is deleted if it cannot be completed, so it needs no log. */
     static Database openStaged(Path file) throws SQLException {
-        return open(file.toUri().toString(), "PRAGMA journal_mode=OFF");
+        return open(file.toUri().toString(), SETTINGS, "PRAGMA journal_mode=OFF");
+    }
+
+    /** Opens a file that nobody writes, without changing it. It may be truncated. */
+    static Database openToRead(Path file) throws SQLException {
+        // An immutable file is read without its log, which only a damaged one still has.
+        boolean hasLog = SecureFiles.sibling(file, "-wal").toFile().length() > 0;
+        return open(
+                file.toUri() + (hasLog ? "" : "?immutable=1"),
+                List.of("PRAGMA locking_mode=EXCLUSIVE", "PRAGMA writable_schema=ON", "PRAGMA query_only=ON"));
     }
 
     /** Takes a URI, because SQLite takes parameters after a question mark. */
-    private static Database open(String file, String... further) throws SQLException {
+    private static Database open(String file, List<String> settings, String... further) throws SQLException {
         Properties properties = new Properties();
         // Otherwise the driver runs a query after each INSERT.
         properties.setProperty("jdbc.get_generated_keys", "false");
@@ -98,7 +109,7 @@ final class Database implements AutoCloseable {
         }
         Database database = new Database(connection);
         try {
-            for (String setting : SETTINGS) {
+            for (String setting : settings) {
                 database.run(setting);
             }
             for (String setting : further) {
@@ -155,7 +166,8 @@ final class Database implements AutoCloseable {
     }
 
     /** The first column of the only row. */
-    private @Nullable String ask(String query) throws SQLException {
+    @Nullable
+    String ask(String query) throws SQLException {
         try (Statement once = connection.createStatement();
                 ResultSet answer = once.executeQuery(query)) {
             return answer.next() ? answer.getString(1) : null;
@@ -256,64 +268,20 @@ final class Database implements AutoCloseable {
     }
 
     /** The checksum of a row. */
-    private static long hash(String part, ReplicaEntry entry) {
+    static long hash(String part, ReplicaEntry entry) {
         return entry.hash() ^ XXH3.hashBytesToLong(part.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads everything that can be read. */
     void read(Rows rows) throws SQLException {
-        try {
-            // Unlike quick_check, this compares the index with its table.
-            rows.expect("ok".equals(ask("PRAGMA integrity_check(1)")));
-        } catch (SQLException e) {
-            rows.expectDamage(e);
-        }
-        read("entries", rows);
-        try {
-            if (ask("SELECT name FROM sqlite_schema WHERE name='archive'") != null) {
-                read(ARCHIVE, rows);
-            }
-        } catch (SQLException e) {
-            rows.expectDamage(e);
-        }
+        RowReader reader = new RowReader(this, rows::add);
+        reader.read(false);
+        rows.expect(!reader.isDamaged());
     }
 
-    private void read(String table, Rows rows) throws SQLException {
-        read(table, "", rows);
-        if (rows.isDamaged()) {
-            // Each order finds entries up to the damage, from another side. In a table without rowid, the first fails.
-            for (String order : List.of("rowid DESC", "part DESC, key DESC", "part, key")) {
-                rows.sort();
-                read(table, " ORDER BY " + order, rows);
-            }
-        }
-    }
-
-    private void read(String table, String order, Rows rows) throws SQLException {
-        try (Statement once = connection.createStatement();
-                ResultSet row = once.executeQuery("SELECT part, key, version, value, hash FROM " + table + order)) {
-            while (row.next()) {
-                String part = row.getString(1);
-                byte[] key = row.getBytes(2);
-                byte[] version = row.getBytes(3);
-                byte[] value = row.getBytes(4);
-                if (part == null || key == null || version == null) {
-                    rows.expect(false);
-                    continue;
-                }
-                ReplicaEntry entry = new ReplicaEntry(
-                        ByteString.copyFrom(key),
-                        ByteString.copyFrom(version),
-                        value == null ? null : ByteString.copyFrom(value));
-                if (row.getLong(5) == hash(part, entry)) {
-                    rows.add(part, table.equals(ARCHIVE) ? entry.archived() : entry);
-                } else {
-                    rows.expect(false);
-                }
-            }
-        } catch (SQLException e) {
-            rows.expectDamage(e);
-        }
+    /** Creates a statement, which the caller closes. */
+    Statement statement() throws SQLException {
+        return connection.createStatement();
     }
 
     /** Closes it because something has failed. */

@@ -36,6 +36,15 @@ public interface EntryStore {
      */
     Path setAside(String part, List<ReplicaEntry> entries);
 
+    /**
+     * Writes a consistent copy of all that has been written, as a file in the format of {@link SqliteStore}, which
+     * survives a power failure on return. Unlike the other methods, any thread may call it; writes wait meanwhile.
+     *
+     * @param to a new file in a directory that exists
+     * @throws StoreException if it cannot be written now; then no file is left
+     */
+    void backup(Path to);
+
     /** How many entries it holds. The notes of a part about itself, which have no key, do not count. */
     long entries();
 

@@ -1,10 +1,10 @@
 package io.barrel.p2p.store;
 
 import com.google.protobuf.ByteString;
+import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,9 +37,10 @@ final class Rows {
 
     private final Map<String, List<ReplicaEntry>> entries = new LinkedHashMap<>();
 
-    /** How many entries at the beginning of each list are sorted by key, without duplicates. */
-    private final Map<String, Integer> sorted = new LinkedHashMap<>();
+    /** The entries that won against another row of their key. */
+    private final List<NodeOutput.Keep> winners = new ArrayList<>();
 
+    private boolean sorted;
     private boolean damaged;
 
     /** Whether a failure means that the file is damaged, and not that it cannot be used now. */
@@ -53,30 +54,32 @@ final class Rows {
     }
 
     void add(String part, ReplicaEntry entry) {
-        List<ReplicaEntry> of = entries.computeIfAbsent(part, key -> new ArrayList<>());
-        // A damaged file is read several times, and must not need several times the heap.
-        int at = damaged ? Collections.binarySearch(of.subList(0, sorted.getOrDefault(part, 0)), entry, BY_KEY) : -1;
-        if (at < 0 || ORDER.compare(entry, of.get(at)) < 0) {
-            of.add(entry);
-        }
+        entries.computeIfAbsent(part, key -> new ArrayList<>()).add(entry);
+        sorted = false;
     }
 
     /** Sorts the entries and removes duplicates. */
-    void sort() {
+    private void sort() {
         entries.forEach((part, of) -> {
-            if (sorted.getOrDefault(part, 0) == of.size()) {
-                return;
-            }
             of.sort(ORDER);
             int kept = 1;
             for (int i = 1; i < of.size(); i++) {
-                if (!of.get(i).key().equals(of.get(kept - 1).key())) {
+                ReplicaEntry last = of.get(kept - 1);
+                if (!of.get(i).key().equals(last.key())) {
                     of.set(kept++, of.get(i));
+                } else if (!damaged) {
+                    winners.add(new NodeOutput.Keep(part, last.key(), last));
                 }
             }
             of.subList(kept, of.size()).clear();
-            sorted.put(part, kept);
         });
+        sorted = true;
+    }
+
+    /** The changes that remove the second row of each key that has two, as after a downgrade. */
+    List<NodeOutput.Keep> repairs() {
+        entries();
+        return winners;
     }
 
     /** Records damage if a condition does not hold. */
@@ -105,7 +108,9 @@ final class Rows {
 
     /** The entries of each part, sorted by key. */
     Map<String, List<ReplicaEntry>> entries() {
-        sort();
+        if (!sorted) {
+            sort();
+        }
         return entries;
     }
 }

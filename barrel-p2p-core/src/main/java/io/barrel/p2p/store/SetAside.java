@@ -6,17 +6,13 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Clock;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Keeps files beside the store: those that were damaged or had another format, and entries that the node has set
@@ -26,9 +22,6 @@ final class SetAside {
 
     /** How many damaged files are kept, and how many of each former format. */
     private static final int MOST = 3;
-
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** The header of a SQLite file, and where it has the size of a page and their number. */
     private static final int HEADER = 100;
@@ -72,14 +65,8 @@ final class SetAside {
         return to;
     }
 
-    /** Returns a name with that beginning and the present time, and a number if that is taken. */
     private Path unused(String beginning) {
-        String name = beginning + TIME.format(clock.instant());
-        Path to = file.resolveSibling(name + ".db");
-        for (int number = 2; Files.exists(to, LinkOption.NOFOLLOW_LINKS); number++) {
-            to = file.resolveSibling(name + "_" + number + ".db");
-        }
-        return to;
+        return StoreFiles.unused(file.resolveSibling(beginning), clock.instant(), ".db");
     }
 
     /** Extends a truncated file with zeros: SQLite reads nothing of it otherwise. */

@@ -18,7 +18,6 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +29,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class SqliteStore implements EntryStore {
 
+    /** The name of its directory within the data directory. */
+    public static final String DIRECTORY = "store";
+
     /** The name of the file. */
-    static final String FILE = "coordination.db";
+    public static final String FILE = "coordination.db";
 
     private static final Logger log = LoggerFactory.getLogger(SqliteStore.class);
 
@@ -91,6 +93,8 @@ public final class SqliteStore implements EntryStore {
                 files.delete(SecureFiles.sibling(file, "-shm"));
                 if (open().isWasteful()) {
                     rebuild(rows);
+                } else if (!rows.repairs().isEmpty()) {
+                    tryToAdd(rows.repairs().iterator());
                 }
             }
             return new StoreContent(rows.entries(), damaged);
@@ -116,8 +120,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     private boolean isFull(Exception cause) {
-        return (cause instanceof SQLException of && of.getErrorCode() == Rows.FULL)
-                || FullDisk.isReason(cause, directory);
+        return StoreFiles.isFull(cause, file);
     }
 
     private Rows read() throws SQLException, IOException {
@@ -150,7 +153,7 @@ public final class SqliteStore implements EntryStore {
                 // SQLite would apply it to the new file.
                 throw new IOException("its log cannot be written into it");
             }
-            StagedFile.write(files, file, StagedFile.store(software, changes(rows.entries(), true)));
+            StagedFile.write(files, file, StagedFile.store(software, StoreFiles.changes(rows.entries(), true)));
             log.atInfo().log("{} was rebuilt: {} bytes before, {} now", file, before, bytes());
         } catch (SQLException | IOException e) {
             log.atWarn()
@@ -177,29 +180,19 @@ public final class SqliteStore implements EntryStore {
      * that file the next time. Entries without a key are left out: parts note there what holds for all of their entries.
      */
     private void writeAgain(Rows rows) {
-        if (rows.size() == 0) {
-            return;
+        if (rows.size() > 0) {
+            tryToAdd(StoreFiles.changes(rows.entries(), false));
         }
+    }
+
+    /** Writes changes that the start does not depend on. */
+    private void tryToAdd(Iterator<NodeOutput.Keep> changes) {
         try {
-            add(changes(rows.entries(), false));
+            add(changes);
         } catch (SQLException | IOException e) {
             close();
             log.atDebug().setCause(e).log("{} cannot be written yet", file);
         }
-    }
-
-    /** The entries as changes, which are made one at a time. */
-    private static Iterator<NodeOutput.Keep> changes(Map<String, List<ReplicaEntry>> byPart, boolean withNotes) {
-        Stream<NodeOutput.Keep> all = Stream.empty();
-        // Not flatMap: its iterator buffers each inner stream.
-        for (Map.Entry<String, List<ReplicaEntry>> part : byPart.entrySet()) {
-            all = Stream.concat(
-                    all,
-                    part.getValue().stream()
-                            .filter(entry -> withNotes || !entry.key().isEmpty())
-                            .map(entry -> new NodeOutput.Keep(part.getKey(), entry.key(), entry)));
-        }
-        return all.iterator();
     }
 
     /** Opens the file before it counts, because the count begins at zero with a new file. */
@@ -305,13 +298,31 @@ public final class SqliteStore implements EntryStore {
     public synchronized Path setAside(String part, List<ReplicaEntry> aside) {
         try {
             files.openDirectory(directory);
-            return setAside.entries(software, changes(Map.of(part, aside), true));
+            return setAside.entries(software, StoreFiles.changes(Map.of(part, aside), true));
         } catch (SQLException e) {
             throw failure(e.getMessage(), e);
         } catch (IOException e) {
             throw failure(FileProblem.of(e), e);
         } catch (NodeStartException e) {
             throw failure(e.getMessage() + " " + e.remedy(), e);
+        }
+    }
+
+    @Override
+    public synchronized void backup(Path to) {
+        boolean wasOpen = database != null;
+        try {
+            if (identity != null && !identity.equals(identity())) {
+                throw new IOException(file + " was deleted or replaced, and the next change writes it again");
+            }
+            StagedFile.write(files, to, open()::copyTo);
+        } catch (SQLException | IOException | NodeStartException e) {
+            throw StoreFiles.failure(to, e);
+        } finally {
+            if (!wasOpen) {
+                // The node may have stopped meanwhile.
+                close();
+            }
         }
     }
 

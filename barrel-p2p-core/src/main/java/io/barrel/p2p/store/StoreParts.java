@@ -39,7 +39,7 @@ public final class StoreParts {
      *
      * @throws IllegalStateException at the second call
      */
-    public StoreContent content() {
+    public StoreContent takeContent() {
         StoreContent once = content.getAndSet(null);
         if (once == null) {
             throw new IllegalStateException("the entries of the start have been handed out already");

@@ -24,7 +24,8 @@ class MillionTombstones {
     void eachTakesNoMoreThanIsCountedForIt() {
         HybridClock clock = new HybridClock(() -> EPOCH, Duration.ofMinutes(1));
         NodeId self = NodeId.of("orders-5abb7aef@host-1");
-        PartPorts ports = new PartPorts(self, 1, clock, () -> EPOCH, () -> false, node -> null, new SplittableRandom(1));
+        PartPorts ports =
+                new PartPorts(self, 1, clock, () -> EPOCH, () -> false, node -> null, new SplittableRandom(1));
         MapsReplica maps = new MapsReplica(ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), output -> {});
         long before = heap();
 
@@ -35,7 +36,11 @@ class MillionTombstones {
         long each = (heap() - before) / SyncPorts.MAX_TOMBSTONES;
         System.out.println(maps.sync().tombstones() + " tombstones take " + each + " bytes of heap each");
         assertThat(maps.sync().tombstones()).isEqualTo(SyncPorts.MAX_TOMBSTONES);
-        assertThat(each).isLessThanOrEqualTo(80 + "sessions key-999999".length() + Long.BYTES + self.value().length());
+        assertThat(each)
+                .isLessThanOrEqualTo(80
+                        + "sessions key-999999".length()
+                        + Long.BYTES
+                        + self.value().length());
     }
 
     private static long heap() {

@@ -24,7 +24,8 @@ class HorizonTests {
     private final Net net = new Net(1);
 
     HorizonTests() {
-        net.config = ReplicaConfig.builder().tombstoneRetention(Duration.ofHours(4)).build();
+        net.config =
+                ReplicaConfig.builder().tombstoneRetention(Duration.ofHours(4)).build();
     }
 
     private Node start(String name) {
@@ -175,7 +176,8 @@ class HorizonTests {
         Node back = net.start("production", production.disk);
         net.run(WHILE);
 
-        assertThat(List.of(staging, back)).allSatisfy(node -> assertThat(keys(node)).containsOnly("price", "test"));
+        assertThat(List.of(staging, back))
+                .allSatisfy(node -> assertThat(keys(node)).containsOnly("price", "test"));
         assertThat(back.outputs(SyncOutput.Report.class))
                 .map(SyncOutput.Report::notice)
                 .filteredOn(SyncNotice.ForeignLineage.class::isInstance)

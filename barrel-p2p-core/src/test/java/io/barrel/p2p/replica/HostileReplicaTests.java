@@ -191,7 +191,7 @@ class HostileReplicaTests {
     @Test
     void endlessRangeIsFollowedForAFixedNumberOfRequests() {
         List<ReplicaEntry> keys = new ArrayList<>(ReplicaTests.entries(Comparison.MAX_REQUESTS + 1, 1));
- keys.sort(Comparator.comparing(ReplicaEntry::keyHash, Long::compareUnsigned));
+        keys.sort(Comparator.comparing(ReplicaEntry::keyHash, Long::compareUnsigned));
         int[] next = {0};
         int requests = converse(request -> request instanceof Compare compare
                 ? differing(compare, 3)

@@ -59,12 +59,22 @@ class FinishedReminders {
             name = NodeId.of(id);
             HybridClock clock = new HybridClock(() -> EPOCH + now, Duration.ofMinutes(1));
             PartPorts ports = new PartPorts(
-                    name, EPOCH << 16, clock, () -> EPOCH + now, () -> false, node -> null, new SplittableRandom(id.hashCode()));
+                    name,
+                    EPOCH << 16,
+                    clock,
+                    () -> EPOCH + now,
+                    () -> false,
+                    node -> null,
+                    new SplittableRandom(id.hashCode()));
             Budget memory = new Memory(HEAP, HEAP / 100 * Memory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
                     name, ports.wallMillis(), memory, SyncPorts.MAX_TOMBSTONES, 20_000, () -> false, () -> false);
             ClaimView claims = new ClaimReplica(
-                            ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {})
+                            ClaimConfig.DEFAULT,
+                            ReplicaConfig.DEFAULT,
+                            ports,
+                            (group, before, after) -> List.of(),
+                            output -> {})
                     .view();
             replica = LoneNode.started(
                     new ScheduleReplica(ScheduleConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, sync, claims, this::act));
@@ -78,7 +88,8 @@ class FinishedReminders {
             } else if (output instanceof ReplicaOutput.SendTo send) {
                 compared += send.message().carried();
                 Node to = nodes.get(1 - nodes.indexOf(this));
-                messages.add(() -> to.replica.handle(new ReplicaInput.Received(name, send.message(), send.state()), now));
+                messages.add(
+                        () -> to.replica.handle(new ReplicaInput.Received(name, send.message(), send.state()), now));
             }
         }
 
@@ -103,7 +114,9 @@ class FinishedReminders {
         long wall = EPOCH + now;
         Runner runner = new Runner(nodes.get(0).name, EPOCH << 16, wall);
         JobState set = Reminder.in(Duration.ZERO).state(wall);
-        JobState done = set.planned(Plan.once(set.declaration(), wall, 0, wall)).begun(runner).ended(runner, Result.DONE, wall);
+        JobState done = set.planned(Plan.once(set.declaration(), wall, 0, wall))
+                .begun(runner)
+                .ended(runner, Result.DONE, wall);
         ScheduleEntry entry = new ScheduleEntry(
                 "unpaid",
                 "order-" + number,
@@ -140,7 +153,8 @@ class FinishedReminders {
         first.replica.handle(new ReplicaInput.NeighborUp(second.name), now);
         second.replica.handle(new ReplicaInput.NeighborUp(first.name), now);
         SyncView view = first.replica.sync();
-        System.out.println("hour, most tombstones, horizon in minutes at least, entries compared, MiB of heap for both");
+        System.out.println(
+                "hour, most tombstones, horizon in minutes at least, entries compared, MiB of heap for both");
         for (int hour = 1; hour <= Integer.getInteger("day.hours", 24); hour++) {
             int most = 0;
             long horizon = Long.MAX_VALUE;

@@ -83,7 +83,7 @@ class ArchiveTests {
 
     /** An earlier version has written keys whose archived rows it did not see. */
     @Test
-    void ofTwoRowsOfAKeyTheGreaterWins() throws SQLException {
+    void ofTwoRowsOfAKeyTheGreaterWins() throws SQLException, IOException {
         write(keep("newer", 9, "nine"), keep("older", 1, "one"));
         run("CREATE TABLE former AS SELECT * FROM entries");
         write(
@@ -92,6 +92,9 @@ class ArchiveTests {
         run("INSERT INTO entries SELECT * FROM former", "DROP TABLE former");
 
         assertThat(read()).containsExactly(entry("newer", 9, "nine"), tombstone("older", 5));
+        List<ReplicaEntry> rows = new ArrayList<>();
+        StoreFiles.read(directory.resolve(SqliteStore.FILE), (part, entry) -> rows.add(entry));
+        assertThat(rows).as("rows after the start").hasSize(2);
         assertThat(write(remove("older"))).isEqualTo(1);
         assertThat(read()).containsExactly(entry("newer", 9, "nine"));
     }
@@ -119,7 +122,7 @@ class ArchiveTests {
         write(keep("a", 1, "one"));
         StoreParts parts = StoreParts.open(store(), new StoreStatus());
         parts.store().close();
-        assertThat(parts.content().entries().get(PART)).hasSize(1);
-        assertThatIllegalStateException().isThrownBy(parts::content);
+        assertThat(parts.takeContent().entries().get(PART)).hasSize(1);
+        assertThatIllegalStateException().isThrownBy(parts::takeContent);
     }
 }

@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -112,6 +113,30 @@ class StoreLayoutTests {
             }
         }
         return column;
+    }
+
+    private static int count(Path file, boolean sound) throws IOException {
+        List<ReplicaEntry> entries = new ArrayList<>();
+        assertThat(StoreFiles.read(file, (part, entry) -> entries.add(entry))).isEqualTo(sound);
+        return entries.size();
+    }
+
+    @Test
+    void copyOfAnEarlierStoreIsReadWithItsLogOrTruncated() throws SQLException, IOException {
+        EarlierStore.write(directory, 100, 100);
+        Path file = directory.resolve(SqliteStore.FILE);
+        byte[] whole = Files.readAllBytes(file);
+        assertThat(count(file, true)).isEqualTo(100);
+        assertThat(file).hasBinaryContent(whole);
+        Path truncated = Files.write(directory.resolve("cut.db"), Arrays.copyOf(whole, whole.length - 3 * 4_096));
+        assertThat(count(truncated, false)).isBetween(1, 99);
+
+        SqliteStore store = store();
+        store.write(List.of(keep("in the log", 1, "one")));
+        Path copy = Files.copy(file, directory.resolve("old.db"));
+        Files.copy(directory.resolve(SqliteStore.FILE + "-wal"), directory.resolve("old.db-wal"));
+        store.close();
+        assertThat(count(copy, true)).isEqualTo(101);
     }
 
     /** SQLite maps the file {@code -shm} into memory, which many FUSE mounts refuse. */

@@ -54,11 +54,11 @@ class StoreWriterTests {
         Error error;
 
         @Nullable
- StoreException asideFailure;
+        StoreException asideFailure;
 
- int setAside;
- boolean lost;
- boolean closed;
+        int setAside;
+        boolean lost;
+        boolean closed;
 
         @Override
         public StoreContent load() {
@@ -81,9 +81,16 @@ class StoreWriterTests {
 
         @Override
         public Path setAside(String part, List<ReplicaEntry> entries) {
-            if (asideFailure != null) { throw asideFailure; }
- setAside++;
- return Path.of("set-aside.db");
+            if (asideFailure != null) {
+                throw asideFailure;
+            }
+            setAside++;
+            return Path.of("set-aside.db");
+        }
+
+        @Override
+        public void backup(Path to) {
+            throw new UnsupportedOperationException("a writer makes no backups");
         }
 
         @Override
@@ -204,9 +211,9 @@ class StoreWriterTests {
         writer.keep(keep("c", 1, "one"));
         CompletableFuture<Void> second = writer.stored(PART);
         commit();
- assertThat(first).isCompleted();
- pass(1);
- assertThat(second).isCompleted();
+        assertThat(first).isCompleted();
+        pass(1);
+        assertThat(second).isCompleted();
         assertThat(store.written)
                 .containsExactly(List.of(keep("a", 1, "one")), List.of(keep("b", 1, "one"), keep("c", 1, "one")));
     }

@@ -102,7 +102,8 @@ class AcknowledgedChangesTests {
         done(map(two).remove("k"));
         cluster.advance(MINUTE);
 
-        assertThat(cluster.nodes()).allSatisfy(node -> assertThat(map(node).get("k")).isEmpty());
+        assertThat(cluster.nodes())
+                .allSatisfy(node -> assertThat(map(node).get("k")).isEmpty());
     }
 
     @Test
@@ -144,7 +145,11 @@ class AcknowledgedChangesTests {
     void refusedWriteIsNotReadAfterItsFailure() {
         ReplicatedMap<String, String> small = one.p2p()
                 .maps()
-                .map("m", MapFormat.TEXT, MapFormat.TEXT, MapOptions.builder().maxEntries(1).build());
+                .map(
+                        "m",
+                        MapFormat.TEXT,
+                        MapFormat.TEXT,
+                        MapOptions.builder().maxEntries(1).build());
         done(small.put("a", "1"));
 
         assertThatThrownBy(() -> done(small.put("b", "1"))).hasCauseInstanceOf(MapFullException.class);
@@ -189,8 +194,7 @@ class AcknowledgedChangesTests {
         cluster.partition(added);
 
         assertThat(done(reminders(added).cancel("t", "r"))).isEqualTo(Cancelled.UNKNOWN);
-        assertThatThrownBy(() -> done(reminders(added).comeNow("t", "other")))
-                .hasMessageContaining("not synchronized");
+        assertThatThrownBy(() -> done(reminders(added).comeNow("t", "other"))).hasMessageContaining("not synchronized");
         cluster.heal();
         cluster.advance(MINUTE);
         assertThat(reminders(one).list("t")).isEmpty();

@@ -7,6 +7,7 @@ import io.barrel.p2p.store.EntryStore;
 import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
+import io.barrel.p2p.store.StoreFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,9 +48,13 @@ public final class MemoryStore implements EntryStore {
     @Override
     public synchronized StoreContent load() {
         lost = false;
+        return new StoreContent(copy(), null);
+    }
+
+    private Map<String, List<ReplicaEntry>> copy() {
         Map<String, List<ReplicaEntry>> entries = new LinkedHashMap<>();
         parts.forEach((part, of) -> entries.put(part, new ArrayList<>(of.values())));
-        return new StoreContent(entries, null);
+        return entries;
     }
 
     @Override
@@ -83,6 +88,13 @@ public final class MemoryStore implements EntryStore {
         Path file = Path.of("set-aside-" + (setAside.size() + 1) + ".db");
         setAside.add(new SetAside(file, part, List.copyOf(entries)));
         return file;
+    }
+
+    /** Writes a real file, so it needs SQLite's driver. */
+    @Override
+    public synchronized void backup(Path to) {
+        failIfTold();
+        StoreFiles.write(to, "test", copy());
     }
 
     /** What has been set aside, the oldest first. */

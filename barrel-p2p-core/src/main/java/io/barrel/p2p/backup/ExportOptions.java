@@ -1,0 +1,60 @@
+package io.barrel.p2p.backup;
+
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** What is exported. Immutable; made by {@link #builder()}. */
+public final class ExportOptions {
+
+    /** The values and reminders of the running node, without removals. */
+    public static final ExportOptions DEFAULT = builder().build();
+
+    private final @Nullable String file;
+    private final boolean removals;
+
+    private ExportOptions(Builder from) {
+        this.file = from.file;
+        this.removals = from.removals;
+    }
+
+    /** Starts with the defaults. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** The name of the {@code .db} file whose entries are exported; empty for those of the running node. */
+    public Optional<String> file() {
+        return Optional.ofNullable(file);
+    }
+
+    /** Whether removed keys, cleared maps, expired values and finished or cancelled reminders get lines too. */
+    public boolean removals() {
+        return removals;
+    }
+
+    /** Makes {@link ExportOptions}. For one thread. */
+    public static final class Builder {
+
+        private @Nullable String file;
+        private boolean removals;
+
+        private Builder() {}
+
+        /** Sets {@link ExportOptions#file}, one of {@link Backups#files}; the running node if null or not set. */
+        public Builder file(@Nullable String file) {
+            this.file = file;
+            return this;
+        }
+
+        /** Sets {@link ExportOptions#removals}; false if not set. */
+        public Builder removals(boolean removals) {
+            this.removals = removals;
+            return this;
+        }
+
+        /** Creates the options. */
+        public ExportOptions build() {
+            return new ExportOptions(this);
+        }
+    }
+}

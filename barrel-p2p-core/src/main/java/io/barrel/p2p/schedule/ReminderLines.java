@@ -1,0 +1,209 @@
+package io.barrel.p2p.schedule;
+
+import com.google.protobuf.ByteString;
+import io.barrel.p2p.replica.EntryFormat;
+import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.VersionText;
+import io.barrel.p2p.text.JsonLine;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reminders as lines (docs/how-to/backup.md). One that is running is written as one that is to be tried again. Jobs have
+ * no lines: the application declares them. Stateless.
+ */
+public final class ReminderLines implements EntryFormat {
+
+    private static final String TOPIC = "topic";
+    private static final String NAME = "name";
+    private static final String AT = "at";
+    private static final String RECURRENCE = "recurrence";
+    private static final String PAYLOAD = "payload";
+    private static final String MISSED = "missed";
+    private static final String NOT_LATER_THAN = "notLaterThan";
+    private static final String ATTEMPTS = "attempts";
+    private static final String ATTEMPTED = "attempted";
+    private static final String RETRY_AT = "retryAt";
+    private static final String FOLLOWING = "following";
+    private static final String GIVEN_UP_AT = "givenUpAt";
+    private static final String ERROR = "error";
+
+    private static final List<String> FIELDS = List.of(
+            TOPIC,
+            NAME,
+            AT,
+            RECURRENCE,
+            PAYLOAD,
+            "payloadBase64",
+            MISSED,
+            NOT_LATER_THAN,
+            ATTEMPTS,
+            ATTEMPTED,
+            RETRY_AT,
+            FOLLOWING,
+            GIVEN_UP_AT,
+            ERROR,
+            REMOVED,
+            VERSION);
+
+    private static final int MAX_ERROR = 2_000;
+    private static final int MAX_COUNT = 1 << 30;
+
+    /** Stands for the node of a run, which a line does not name. */
+    private static final NodeId IMPORTED = NodeId.of("unknown@import");
+
+    /** Creates it. */
+    public ReminderLines() {}
+
+    @Override
+    public String part() {
+        return ScheduleReplica.NAME;
+    }
+
+    @Override
+    public String field() {
+        return TOPIC;
+    }
+
+    @Override
+    public @Nullable JsonLine write(ReplicaEntry entry, long now) {
+        ScheduleEntry of = ScheduleCodec.decode(entry);
+        JobState state = of.state();
+        if (state == null || !ReminderNames.areValid(of.topic(), of.name())) {
+            return null;
+        }
+        JsonLine line = new JsonLine().put(TOPIC, of.topic()).put(NAME, of.name());
+        JobRun last = state.last();
+        if (state.isFailed() && last != null) {
+            write(state.declaration(), line.putTime(AT, last.scheduledFor().toEpochMilli()))
+                    .put(ATTEMPTED, last.attempt())
+                    .putTime(GIVEN_UP_AT, last.endedAt())
+                    .put(ERROR, last.error().orElse(""));
+        } else if (state.isOver()) {
+            line.mark(REMOVED);
+        } else {
+            write(state.declaration(), line.putTime(AT, state.turn().scheduledFor()));
+            Runner runner = state.runner();
+            long retryAt = runner == null ? state.notBefore() : runner.since();
+            if (retryAt != 0) {
+                line.put(ATTEMPTED, state.turn().attempt())
+                        .putTime(RETRY_AT, retryAt)
+                        .putTime(FOLLOWING, state.turn().following());
+            }
+        }
+        return VersionText.WITH_STEP.write(entry.version(), line);
+    }
+
+    private static JsonLine write(Declaration declaration, JsonLine line) {
+        if (!declaration.recurrence().isEmpty()) {
+            line.put(RECURRENCE, declaration.recurrence());
+        }
+        if (!declaration.payload().isEmpty()) {
+            line.putBytes(PAYLOAD, declaration.payload().asReadOnlyByteBuffer());
+        }
+        if (declaration.notLaterMillis() != 0) {
+            line.put(
+                    NOT_LATER_THAN,
+                    Duration.ofMillis(declaration.notLaterMillis()).toString());
+        }
+        return line.put(MISSED, declaration.missed().name().toLowerCase(Locale.ROOT))
+                .put(ATTEMPTS, declaration.attempts());
+    }
+
+    @Override
+    public ReplicaEntry read(JsonLine line, long now) {
+        line.allow("A reminder", FIELDS);
+        String topic = line.text(TOPIC);
+        String name = line.text(NAME);
+        ReminderNames.check(topic, name);
+        JobState state;
+        if (line.isMarked(REMOVED)) {
+            line.allow("A removal", List.of(TOPIC, NAME, REMOVED, VERSION));
+            state = JobState.CANCELLED;
+        } else {
+            state = state(line, now);
+        }
+        // So a removal counts as made now at the latest.
+        long forgottenFrom = ReminderKeeper.count(state) == 0 ? now + ReminderTopic.DONE_MILLIS : 0;
+        ReplicaEntry entry = ScheduleCodec.encode(
+                new ScheduleEntry(topic, name, 0, 0, IMPORTED, forgottenFrom, ByteString.EMPTY, state), state);
+        return new ReplicaEntry(entry.key(), VersionText.WITH_STEP.read(line), entry.value());
+    }
+
+    private static JobState state(JsonLine line, long now) {
+        Declaration declaration = declaration(line);
+        long at = line.time(AT);
+        if (at == 0) {
+            throw new IllegalArgumentException("\"at\" is missing: the time of its next occurrence");
+        }
+        int attempted = line.number(ATTEMPTED, MAX_COUNT, 0);
+        if (line.has(GIVEN_UP_AT)) {
+            String error = line.has(ERROR) ? line.text(ERROR) : "";
+            if (error.length() > MAX_ERROR) {
+                throw line.wrong(ERROR, "at most " + MAX_ERROR + " characters");
+            }
+            long end = line.time(GIVEN_UP_AT);
+            JobRun run = new JobRun(at, attempted, new Runner(IMPORTED, 0, end), end, error, true);
+            return new JobState(declaration, at, Turn.of(0, 0, 0), null, 0, 0, run, run);
+        }
+        JobState first = JobState.remind(declaration, at, now);
+        if (!line.has(RETRY_AT)) {
+            return first;
+        }
+        Turn turn = new Turn(at, line.time(FOLLOWING), attempted, 0, 0);
+        return new JobState(declaration, first.previous(), turn, null, line.time(RETRY_AT), 0, null, null);
+    }
+
+    private static Declaration declaration(JsonLine line) {
+        JobOptions options = JobOptions.builder()
+                .missed(missed(line))
+                .notLaterThan(notLaterThan(line))
+                .attempts(line.number(ATTEMPTS, MAX_COUNT, JobOptions.DEFAULT.attempts()))
+                .build();
+        Duration notLaterThan = options.notLaterThan();
+        return new Declaration(
+                recurrence(line),
+                options.missed(),
+                notLaterThan == null ? 0 : notLaterThan.toMillis(),
+                options.attempts(),
+                line.hasBytes(PAYLOAD)
+                        ? ByteString.copyFrom(line.bytes(PAYLOAD, 0, Reminder.MAX_PAYLOAD))
+                        : ByteString.EMPTY);
+    }
+
+    /** Only intervals are checked: other kinds are known to the nodes that handle the topic. */
+    private static String recurrence(JsonLine line) {
+        if (!line.has(RECURRENCE)) {
+            return "";
+        }
+        String text = line.text(RECURRENCE);
+        if (text.length() > Declaration.LONGEST_TEXT) {
+            throw line.wrong(RECURRENCE, "at most " + Declaration.LONGEST_TEXT + " characters");
+        }
+        return text.startsWith(Interval.KIND + ":") ? Interval.parse(text).text() : text;
+    }
+
+    private static Missed missed(JsonLine line) {
+        if (!line.has(MISSED)) {
+            return JobOptions.DEFAULT.missed();
+        }
+        for (Missed missed : Missed.values()) {
+            if (missed.name().equalsIgnoreCase(line.text(MISSED))) {
+                return missed;
+            }
+        }
+        throw line.wrong(MISSED, "once, all or skip");
+    }
+
+    private static @Nullable Duration notLaterThan(JsonLine line) {
+        try {
+            return line.has(NOT_LATER_THAN) ? Duration.parse(line.text(NOT_LATER_THAN)) : null;
+        } catch (DateTimeParseException e) {
+            throw line.wrong(NOT_LATER_THAN, "a duration of ISO 8601, such as PT6H");
+        }
+    }
+}
