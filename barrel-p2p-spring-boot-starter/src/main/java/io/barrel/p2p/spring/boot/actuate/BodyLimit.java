@@ -25,7 +25,8 @@ public final class BodyLimit implements Filter {
     static final int MOST = 1 << 20;
 
     private static final String REFUSAL =
-            "{\"error\":\"too_large\",\"reason\":\"The body has more than 1 MiB, and no operation needs so much.\"}";
+            "{\"error\":\"too_large\",\"reason\":\"The body has more than 1 MiB. Only an import takes more, with"
+                    + " Content-Type: application/x-ndjson.\"}";
 
     private final Supplier<@Nullable String> endpoint;
 
@@ -64,9 +65,13 @@ public final class BodyLimit implements Filter {
             return false;
         }
         String path = endpoint.get();
-        // Spring MVC has a path of its own, or serves all paths.
+        return path != null && path(request).startsWith(path + "/");
+    }
+
+    /** The path of a request within Spring MVC, which has a path of its own or serves all paths. */
+    static String path(HttpServletRequest request) {
         String info = request.getPathInfo();
-        return path != null && (info == null ? request.getServletPath() : info).startsWith(path + "/");
+        return info == null ? request.getServletPath() : info;
     }
 
     private static void refuse(ServletResponse response) throws IOException {
@@ -75,8 +80,8 @@ public final class BodyLimit implements Filter {
         response.getOutputStream().print(REFUSAL);
     }
 
-    /** A request whose body was read because its length was not known. */
-    private static final class ReadRequest extends HttpServletRequestWrapper {
+    /** A request whose body is in memory. */
+    static class ReadRequest extends HttpServletRequestWrapper {
 
         private final ServletInputStream body;
 

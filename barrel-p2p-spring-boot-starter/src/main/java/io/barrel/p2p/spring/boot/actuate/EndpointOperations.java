@@ -22,7 +22,7 @@ import org.springframework.boot.actuate.endpoint.OperationType;
 public final class EndpointOperations {
 
     /** Names of the path variables over HTTP, which a parameter may not have. */
-    private static final Set<String> OF_THE_PATH = Set.of("section", "name");
+    static final Set<String> OF_THE_PATH = Set.of("section", "name");
 
     private final Map<String, EndpointOperation> operations = new LinkedHashMap<>();
     private final Map<String, Supplier<? extends @Nullable Object>> lines = new LinkedHashMap<>();

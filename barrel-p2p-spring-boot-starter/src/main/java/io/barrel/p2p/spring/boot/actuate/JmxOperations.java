@@ -80,7 +80,7 @@ public final class JmxOperations implements BeanPostProcessor {
         String variable = operation.variable();
         String entry =
                 variable == null ? "" : Objects.toString(context.getArguments().get(variable), "");
-        return operation.work().apply(new OperationCall(entry, context.getArguments()));
+        return operation.work().apply(new OperationCall(entry, context.getArguments(), false));
     }
 
     private record Complete(ExposableJmxEndpoint endpoint, Collection<JmxOperation> operations)

@@ -14,6 +14,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.util.MimeType;
 
 /**
  * The paths of the {@code p2p} endpoint (docs/reference/endpoint.md). Two operations share the shape {@code POST /p2p/{section}/{name}}:
@@ -91,6 +92,9 @@ public class P2pEndpointWebExtension {
     private static WebEndpointResponse<OperationResponseBody> answer(Supplier<@Nullable OperationResponseBody> work) {
         try {
             OperationResponseBody body = work.get();
+            if (body instanceof Download) {
+                return new WebEndpointResponse<>(body, MimeType.valueOf(Uploads.JSON_LINES));
+            }
             return body == null
                     ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT)
                     : new WebEndpointResponse<>(body);

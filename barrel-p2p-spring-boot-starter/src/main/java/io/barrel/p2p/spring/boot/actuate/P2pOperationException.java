@@ -1,8 +1,10 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.backup.BackupException;
 import io.barrel.p2p.membership.JoinException;
 import io.barrel.p2p.path.MigrationException;
 import io.barrel.p2p.security.TrustStoreFullException;
+import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.text.ShownText;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.io.UncheckedIOException;
@@ -72,7 +74,15 @@ public final class P2pOperationException extends RuntimeException {
                     ? notFound("unknown_node", message)
                     : unavailable("migration_failed", message);
         }
-        if (failure instanceof UncheckedIOException) {
+        if (failure instanceof BackupException refusal) {
+            int status = switch (refusal.reason()) {
+                case UNKNOWN_FILE -> 404;
+                case UNREADABLE_FILE, TOO_MANY_FILES, BUSY -> 409;
+                case NOT_SYNCHRONIZED -> 503;
+            };
+            return new P2pOperationException(status, refusal.reason().word(), message);
+        }
+        if (failure instanceof UncheckedIOException || failure instanceof StoreException) {
             return unavailable("io_error", message);
         }
         if (failure instanceof IllegalStateException) {

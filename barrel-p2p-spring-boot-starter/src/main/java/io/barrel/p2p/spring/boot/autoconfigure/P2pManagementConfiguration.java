@@ -2,6 +2,8 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.spring.boot.actuate.BodyLimit;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
+import io.barrel.p2p.spring.boot.actuate.ServletUploads;
+import io.barrel.p2p.spring.boot.actuate.Uploads;
 import jakarta.servlet.Filter;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -22,5 +24,12 @@ public final class P2pManagementConfiguration {
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
     BodyLimit p2pBodyLimit(ObjectProvider<PathMappedEndpoints> paths) {
         return new BodyLimit(() -> paths.getObject().getPath(P2pEndpoint.ID));
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
+    ServletUploads p2pServletUploads(ObjectProvider<PathMappedEndpoints> paths, ObjectProvider<Uploads> uploads) {
+        return new ServletUploads(
+                () -> paths.getObject().getPath(P2pEndpoint.ID), uploads.getIfAvailable(Uploads::new));
     }
 }

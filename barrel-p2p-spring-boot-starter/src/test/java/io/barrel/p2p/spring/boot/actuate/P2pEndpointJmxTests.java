@@ -54,6 +54,7 @@ class P2pEndpointJmxTests {
                             "map",
                             "caches",
                             "cache",
+                            "store",
                             "connections",
                             "paths",
                             "path",
@@ -86,6 +87,10 @@ class P2pEndpointJmxTests {
                             "changeReminder",
                             "changeMap",
                             "evict",
+                            "backup",
+                            "exportEntries",
+                            "importEntries",
+                            "deleteFile",
                             "migrate");
             assertThat(invoke(context, "revoke", "orders@c", "laptop stolen").toString())
                     .contains("effect=in_force");

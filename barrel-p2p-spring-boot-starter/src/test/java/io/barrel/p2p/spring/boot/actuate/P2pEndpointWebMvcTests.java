@@ -35,7 +35,7 @@ class P2pEndpointWebMvcTests extends P2pEndpointContract {
             out.write(head.getBytes(StandardCharsets.US_ASCII));
             out.write(new byte[sent]);
             out.flush();
-            assertThat(answer(socket.getInputStream(), "so much.\"}"))
+            assertThat(answer(socket.getInputStream(), "x-ndjson.\"}"))
                     .startsWith("HTTP/1.1 413")
                     .contains("{\"error\":\"too_large\",");
         }

@@ -1,0 +1,33 @@
+package io.barrel.p2p.spring.boot.actuate;
+
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.core.io.InputStreamResource;
+
+/** JSON Lines as the answer of an operation over HTTP. The web server streams them, and closes the stream. */
+public final class Download extends InputStreamResource implements OperationResponseBody {
+
+    private final long bytes;
+
+    /** Creates an answer with that length, by which a client notices if it is cut off. */
+    public Download(InputStream lines, long bytes) {
+        super(lines);
+        this.bytes = bytes;
+    }
+
+    @Override
+    public long contentLength() {
+        return bytes;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(this);
+    }
+}

@@ -1,0 +1,75 @@
+package io.barrel.p2p.spring.boot.actuate;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.InputStreamSource;
+
+/**
+ * The bodies of imports that are under way. Spring Boot gives an operation only a JSON object, which it has read whole. So a filter leaves
+ * JSON Lines unread here, and passes on an object with a key for them. The operation reads them as a stream, after access has been
+ * checked as for any other. Any thread.
+ */
+public final class Uploads {
+
+    /** The parameter that has the key. */
+    public static final String PARAMETER = "upload";
+
+    /** The path of the operation that takes uploads, below that of the endpoint. */
+    public static final String PATH = "store/import";
+
+    static final String JSON_LINES = "application/x-ndjson";
+
+    /** JSON Lines has no registered type. A form of a web page can send none of these. */
+    private static final Pattern TYPES =
+            Pattern.compile("application/(x-)?(ndjson|jsonl|jsonlines|json-lines)\\s*(;.*)?");
+
+    private final Map<String, InputStreamSource> bodies = new ConcurrentHashMap<>();
+
+    /** Creates it without uploads. */
+    public Uploads() {}
+
+    /** Whether a POST is an upload. The endpoint's path is null if it has none. */
+    static boolean isOne(@Nullable String endpoint, String path, @Nullable String contentType) {
+        return endpoint != null
+                && path.equals(endpoint + "/" + PATH)
+                && contentType != null
+                && TYPES.matcher(contentType.toLowerCase(Locale.ROOT)).matches();
+    }
+
+    /** Keeps a body until {@link #end}; returns its key. */
+    String begin(InputStreamSource body) {
+        String key = UUID.randomUUID().toString();
+        bodies.put(key, body);
+        return key;
+    }
+
+    /** The JSON object that stands for a body. */
+    static byte[] json(String key) {
+        return ("{\"" + PARAMETER + "\":\"" + key + "\"}").getBytes(StandardCharsets.UTF_8);
+    }
+
+    void end(String key) {
+        bodies.remove(key);
+    }
+
+    /**
+     * Opens the body with that key, once.
+     *
+     * @throws P2pOperationException if there is none
+     */
+    public InputStream open(String key) throws IOException {
+        InputStreamSource body = bodies.remove(key);
+        if (body == null) {
+            throw P2pOperationException.badRequest(
+                    "malformed_input", "Send the lines as the body, with Content-Type: " + JSON_LINES + ".");
+        }
+        return body.getInputStream();
+    }
+}
