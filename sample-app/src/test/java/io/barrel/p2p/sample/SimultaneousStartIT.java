@@ -27,9 +27,10 @@ class SimultaneousStartIT {
 
     /**
      * Ten JVMs that start at once leave each other little of the machine: a handshake may outlast its ten seconds, and is tried again.
+     * The contact may be the last to start.
      */
     private static final Pattern STARVED = Pattern.compile("handshake-timeout expired|\\(handshake_timeout\\)"
-            + "|more times within a minute|has found no node to join");
+            + "|more times within a minute|has found no node to join|No contact has answered");
 
     @TempDir
     private Path directory;
