@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class DurableStore extends Store {
 
     /** The heap for an entry in the tree, without its bytes. */
-    private static final int OBJECTS = 80;
+    private static final int OBJECTS = 96;
 
     /** An entry that grows by no more than this is accepted from other nodes without room: a run has begun or ended. */
     private static final int SMALL_GROWTH = 1_024;
