@@ -110,8 +110,15 @@ public sealed interface NodeOutput {
      *
      * @param entry the entry now; null if it is to be deleted
      * @param isNew whether the disk has no entry with that key
+     * @param deferrable whether it only tidies up, so that later changes may be written first, and it may be lost
      */
-    record Keep(String part, ByteString key, @Nullable ReplicaEntry entry, boolean isNew) implements NodeOutput {
+    record Keep(String part, ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
+            implements NodeOutput {
+
+        /** A change that is written in its order. */
+        public Keep(String part, ByteString key, @Nullable ReplicaEntry entry, boolean isNew) {
+            this(part, key, entry, isNew, false);
+        }
 
         /** A change of an entry that may be on disk. */
         public Keep(String part, ByteString key, @Nullable ReplicaEntry entry) {

@@ -311,7 +311,7 @@ final class ReplicatedParts {
         } else if (output instanceof ReplicaOutput.Cancel cancel) {
             outputs.accept(new NodeOutput.Cancel(new NodeTimer.OfPart(name, cancel.timer())));
         } else if (output instanceof ReplicaOutput.Keep keep) {
-            outputs.accept(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew()));
+            outputs.accept(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
         } else if (output instanceof SyncOutput.TryContacts) {
             outputs.accept(new NodeOutput.TryContacts());
         } else if (output instanceof SyncOutput.HandedOver answer) {

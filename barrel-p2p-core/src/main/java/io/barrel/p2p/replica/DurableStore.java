@@ -43,6 +43,9 @@ final class DurableStore extends Store {
     private boolean clearFreesRoom;
     private long overflows;
 
+    /** Whether a sweep is at work. What it changes, the next start would change again. */
+    private boolean sweeping;
+
     DurableStore(
             ReplicaConfig config,
             ReplicaPolicy policy,
@@ -174,13 +177,13 @@ final class DurableStore extends Store {
         ReplicaEntry entry = asHeld(stored);
         ReplicaEntry before = tree.get(entry.key());
         if (policy.isExpired(entry) || !wins(entry, before)) {
-            outputs.accept(new ReplicaOutput.Keep(entry.key(), before));
+            outputs.accept(new ReplicaOutput.Keep(entry.key(), before, false, true));
             return;
         }
         tree.put(entry);
         account(before, entry);
         if (before != null || entry.isArchived() != stored.isArchived()) {
-            outputs.accept(new ReplicaOutput.Keep(entry.key(), entry));
+            outputs.accept(new ReplicaOutput.Keep(entry.key(), entry, false, true));
         }
         outputs.accept(new ReplicaOutput.Changed(before, entry));
     }
@@ -191,9 +194,9 @@ final class DurableStore extends Store {
         if (after != null) {
             boolean onDisk = !early.isEmpty() && early.remove(after.key()) != null;
             history.keeping();
-            outputs.accept(new ReplicaOutput.Keep(after.key(), after, before == null && !onDisk));
+            outputs.accept(new ReplicaOutput.Keep(after.key(), after, before == null && !onDisk, sweeping));
         } else if (before != null) {
-            outputs.accept(new ReplicaOutput.Keep(before.key(), null));
+            outputs.accept(new ReplicaOutput.Keep(before.key(), null, false, sweeping));
         }
     }
 
@@ -283,6 +286,19 @@ final class DurableStore extends Store {
 
     @Override
     void sweep(List<ReplicaEntry> entries) {
+        whileSweeping(() -> tidy(entries));
+    }
+
+    private void whileSweeping(Runnable changes) {
+        sweeping = true;
+        try {
+            changes.run();
+        } finally {
+            sweeping = false;
+        }
+    }
+
+    private void tidy(List<ReplicaEntry> entries) {
         List<ReplicaEntry> due = new ArrayList<>();
         for (ReplicaEntry entry : entries) {
             boolean removal = entry.isArchived() || rules.isRemoval(entry);
@@ -307,7 +323,7 @@ final class DurableStore extends Store {
     @Override
     void endSweep() {
         if (!clearArrived) {
-            drop(dueClears);
+            whileSweeping(() -> drop(dueClears));
         }
         dueClears.clear();
     }

@@ -68,12 +68,14 @@ public sealed interface ReplicaOutput
      *
      * @param entry the entry now; null if it is to be deleted
      * @param isNew whether the disk has no entry with that key
+     * @param deferrable whether it only tidies up, so that later changes may be written first, and it may be lost
      */
-    record Keep(ByteString key, @Nullable ReplicaEntry entry, boolean isNew) implements ReplicaOutput, PartOutput {
+    record Keep(ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
+            implements ReplicaOutput, PartOutput {
 
         /** A change of an entry that may be on disk. */
         public Keep(ByteString key, @Nullable ReplicaEntry entry) {
-            this(key, entry, false);
+            this(key, entry, false, false);
         }
     }
 

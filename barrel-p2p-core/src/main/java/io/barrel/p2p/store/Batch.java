@@ -50,6 +50,26 @@ final class Batch {
         return change.entry() == null ? change.key().size() : change.entry().bytes();
     }
 
+    /** Whether it has a change of the same key. */
+    boolean hasKeyOf(NodeOutput.Keep change) {
+        return changes.containsKey(new Place(change.part(), change.key()));
+    }
+
+    /** Removes its change of the same key; returns whether there was one. */
+    boolean removeKeyOf(NodeOutput.Keep change) {
+        NodeOutput.Keep before = changes.isEmpty() ? null : changes.remove(new Place(change.part(), change.key()));
+        bytes -= before == null ? 0 : bytes(before);
+        return before != null;
+    }
+
+    /** Moves its oldest changes to another batch, at most that many. */
+    void moveTo(Batch other, int most) {
+        for (NodeOutput.Keep change : changes.values().stream().limit(most).toList()) {
+            removeKeyOf(change);
+            other.add(change);
+        }
+    }
+
     /** Adds the changes and requests of a later batch. */
     void addAll(Batch later) {
         later.changes.values().forEach(this::add);

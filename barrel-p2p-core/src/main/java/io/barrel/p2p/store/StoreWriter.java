@@ -47,6 +47,11 @@ public final class StoreWriter {
      */
     private static final long COMMIT_WAIT_MICROS = 1_000;
 
+    /** How many deferred changes go into a transaction that somebody waits for, and into any other. */
+    static final int DEFERRED_IF_AWAITED = 32;
+
+    static final int DEFERRED_OTHERWISE = 512;
+
     /** How many entries a part gets back in one turn of the loop. */
     private static final int PORTION = 512;
 
@@ -63,6 +68,10 @@ public final class StoreWriter {
     private final long mostWaiting;
     private final Limit limit = new Limit("changes to be written to disk", MAX_REQUESTS);
     private Batch waiting = new Batch();
+
+    /** Changes that only tidy up rows which are on disk. A sweep makes thousands at once, and no write is to wait for all. */
+    private final Batch deferred = new Batch();
+
     private @Nullable Batch underWay;
     private Loop.@Nullable Cancellable next;
     private boolean failing;
@@ -114,7 +123,12 @@ public final class StoreWriter {
 
     /** An entry has changed. */
     public void keep(NodeOutput.Keep change) {
-        waiting.add(change);
+        boolean onDisk = deferred.removeKeyOf(change);
+        if (change.deferrable() && !waiting.hasKeyOf(change)) {
+            deferred.add(change);
+        } else {
+            waiting.add(onDisk ? new NodeOutput.Keep(change.part(), change.key(), change.entry()) : change);
+        }
         writeSoon();
     }
 
@@ -161,7 +175,7 @@ public final class StoreWriter {
     }
 
     private void writeSoon() {
-        if (underWay != null || waiting.isEmpty()) {
+        if (underWay != null || (waiting.isEmpty() && deferred.isEmpty())) {
             return;
         }
         if ((waiting.isAwaited() || waiting.bytes() >= MAX_GATHERED) && !failing) {
@@ -175,6 +189,9 @@ public final class StoreWriter {
         if (next != null) {
             next.cancel();
             next = null;
+        }
+        if (!failing) {
+            deferred.moveTo(waiting, waiting.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE);
         }
         Batch batch = waiting;
         long begun = loop.nowMicros();

@@ -34,7 +34,7 @@ class KeptEntriesTests {
     void eachChangeGoesToDisk() {
         Node b = net.start("b", Map.of());
         a.put("k", "own");
-        assertThat(taken(a)).containsExactly(new Keep(bytes("k"), held("k"), true));
+        assertThat(taken(a)).containsExactly(new Keep(bytes("k"), held("k"), true, false));
 
         net.run(Duration.ofSeconds(1));
         b.put("k", "theirs");
@@ -54,6 +54,7 @@ class KeptEntriesTests {
 
         net.run(Duration.ofMinutes(3));
         assertThat(a.disk.get(bytes("k"))).matches(ReplicaEntry::isArchived);
+        assertThat(taken(a)).extracting(Keep::deferrable).containsExactly(false, true);
 
         net.run(Duration.ofDays(10).minusMinutes(63));
         assertThat(a.disk).containsKey(bytes("k"));

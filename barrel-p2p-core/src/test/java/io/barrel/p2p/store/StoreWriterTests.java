@@ -6,6 +6,7 @@ import static io.barrel.p2p.store.Entries.keep;
 import static io.barrel.p2p.store.Entries.remove;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.HeldExecutor;
 import io.barrel.p2p.loop.Requests;
@@ -131,6 +132,35 @@ class StoreWriterTests {
         assertThat(stored).isNotDone();
         pass(1);
         assertThat(stored).isCompleted();
+    }
+
+    private static NodeOutput.Keep swept(String key) {
+        return new NodeOutput.Keep(PART, ByteString.copyFromUtf8(key), null, false, true);
+    }
+
+    @Test
+    void writeDoesNotWaitForWhatASweepHasChanged() {
+        IntStream.range(0, 2_000).forEach(i -> writer.keep(swept("k" + i)));
+        writer.keep(keep("a", 1, "one"));
+        CompletableFuture<Void> stored = writer.stored(PART);
+        commit();
+        assertThat(stored).isCompleted();
+        assertThat(store.written.get(0)).hasSize(1 + StoreWriter.DEFERRED_IF_AWAITED);
+
+        IntStream.range(0, 5).forEach(i -> pass(StoreWriter.GATHER_MILLIS));
+        assertThat(store.entries()).isEqualTo(2_001);
+    }
+
+    @Test
+    void deferredDeletionDoesNotDeleteWhatIsWrittenAfterIt() {
+        IntStream.range(0, 2_000).forEach(i -> writer.keep(swept("k" + i)));
+        writer.keep(keep("k1999", 1, "again"));
+        IntStream.range(0, 5).forEach(i -> pass(StoreWriter.GATHER_MILLIS));
+
+        assertThat(store.written.stream().flatMap(List::stream))
+                .hasSize(2_000)
+                .contains(keep("k1999", 1, "again"))
+                .doesNotHaveDuplicates();
     }
 
     @Test
