@@ -61,7 +61,7 @@ final class SyncLog {
         phase = now.phase();
         if (phase == SyncView.Phase.FULL && before != phase) {
             awaited = true;
-            log.atError().addKeyValue("node", self).log("{}. It has {}", now.tooLarge(), now.counts());
+            log.atError().addKeyValue("node", self).log("Not synchronized, with {}. {}", now.counts(), now.tooLarge());
         } else if (phase == SyncView.Phase.SYNCHRONIZED && awaited) {
             awaited = false;
             log.atLevel(now.sum(SyncView::entries) == 0 ? Level.DEBUG : Level.INFO)

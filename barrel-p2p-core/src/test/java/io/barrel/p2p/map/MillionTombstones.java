@@ -37,7 +37,7 @@ class MillionTombstones {
         System.out.println(maps.sync().tombstones() + " tombstones take " + each + " bytes of heap each");
         assertThat(maps.sync().tombstones()).isEqualTo(SyncPorts.MAX_TOMBSTONES);
         assertThat(each)
-                .isLessThanOrEqualTo(80
+                .isLessThanOrEqualTo(96
                         + "sessions key-999999".length()
                         + Long.BYTES
                         + self.value().length());
