@@ -195,7 +195,7 @@ class ExportTests extends BackupsTest {
 
     @Test
     void nodeThatIsNotSynchronizedNeitherExportsNorImports() throws IOException {
-        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
+        try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             BarrelP2p node =
                     start("a", builder -> builder.contactNodes(List.of("127.0.0.1:" + silent.getLocalPort()))).p2p;
             assertThatExceptionOfType(BackupException.class)

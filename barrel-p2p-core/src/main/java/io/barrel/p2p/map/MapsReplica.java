@@ -136,7 +136,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
             map().handle(new ReplicaInput.Put(new ReplicaEntry(key, entry.version(), bytes)), now);
             return Answer.DONE;
         };
-        return value == null ? write.apply(null) : put(key, value.bytes(), value.expiresAt(), 0, write::apply);
+        return value == null ? write.apply(null) : put(key, value.bytes(), value.expiresAt(), 0, write);
     }
 
     private Answer put(MapChange.Put put, long now) {
