@@ -201,6 +201,8 @@ class MixedClusterTests {
         clock.skip(Duration.ofDays(2));
 
         StateNode today = startNew("new");
+        // Acknowledged once it has restored its entries. Until then it answers no peer.
+        writes.put(today, MAP, List.of("kept0"), "again");
         StateNode empty = startOld("empty");
         awaitAcknowledged();
         awaitQuiet(today);
