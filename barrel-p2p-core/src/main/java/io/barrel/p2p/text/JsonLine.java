@@ -140,8 +140,9 @@ public final class JsonLine {
         }
         String expected = "a time after 1970 with its offset, such as 2030-01-31T12:00:00Z";
         try {
-            Instant time =
-                    OffsetDateTime.parse(text(field).strip().replace(' ', 'T')).toInstant();
+            // As the command date writes it, too: with a space, or without the colon in its offset.
+            String iso = text(field).strip().replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2");
+            Instant time = OffsetDateTime.parse(iso).toInstant();
             if (time.isBefore(Instant.ofEpochMilli(1)) || time.isAfter(END)) {
                 throw wrong(field, expected);
             }

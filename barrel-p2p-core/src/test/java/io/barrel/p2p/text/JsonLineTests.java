@@ -48,7 +48,7 @@ class JsonLineTests {
     void spacesEscapesAndNullAreRead() {
         JsonLine line =
                 JsonLine.parse(" { \"a\" :\t\"\\u00e4\\/\\ud83d\\ude00\" , \"n\": 12, \"b\": true, \"none\": null,"
-                        + " \"t\": \"2030-01-01 01:00:00+01:00\" } ");
+                        + " \"t\": \"2030-01-01 01:00:00+0100\" } ");
         assertThat(line.text("a")).isEqualTo("\u00e4/\ud83d\ude00");
         assertThat(line.number("n", 100, 0)).isEqualTo(12);
         assertThat(line.isMarked("b")).isTrue();
