@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,12 +76,18 @@ final class HandOver {
     void remember(List<Peer> neighbours, Roster roster) {
         candidates.clear();
         neighbours.forEach(peer -> candidates.put(peer.node(), peer));
+        addCandidates(roster, MemberStatus::isPresent);
+        // A network partition may have healed a moment ago.
+        addCandidates(roster, status -> status == MemberStatus.DEAD);
+        failure = roster.count(MemberStatus.DEAD) > 0 ? Outcome.UNREACHABLE : Outcome.NOBODY_STAYS;
+    }
+
+    private void addCandidates(Roster roster, Predicate<MemberStatus> which) {
         for (Member member : roster.members()) {
-            if (member.status().isPresent() && !member.node().equals(self) && candidates.size() < MOST) {
+            if (which.test(member.status()) && !member.node().equals(self) && candidates.size() < MOST) {
                 candidates.putIfAbsent(member.node(), new Peer(member.node(), member.address()));
             }
         }
-        failure = roster.count(MemberStatus.DEAD) > 0 ? Outcome.UNREACHABLE : Outcome.NOBODY_STAYS;
     }
 
     void begin(long timeoutMillis, long now) {

@@ -22,6 +22,9 @@ final class Neighbours {
         /** Its distance when the last complete comparison with it began; -1 if there was none. */
         int comparedAt = -1;
 
+        /** When that comparison began, in milliseconds of the monotonic clock. */
+        long comparedSince;
+
         /** A node of the last release tells nothing, and counts as synchronized. */
         int distance() {
             return state == null ? 0 : state.distance();
@@ -53,11 +56,12 @@ final class Neighbours {
         }
     }
 
-    /** A comparison is complete that began when the neighbour had that distance. */
-    void compared(NodeId node, int distance) {
+    /** A comparison is complete that began at that time, when the neighbour had that distance. */
+    void compared(NodeId node, int distance, long startedAt) {
         Neighbour neighbour = all.get(node);
         if (neighbour != null) {
             neighbour.comparedAt = distance;
+            neighbour.comparedSince = startedAt;
         }
     }
 
@@ -91,6 +95,11 @@ final class Neighbours {
     boolean areExhausted() {
         return all.values().stream()
                 .allMatch(neighbour -> neighbour.comparedAt == CopyState.FAR && neighbour.distance() == CopyState.FAR);
+    }
+
+    /** Whether the last complete comparison with each of them began at that time or later. */
+    boolean areComparedSince(long time) {
+        return all.values().stream().allMatch(neighbour -> neighbour.comparedSince >= time);
     }
 
     boolean isAnySynchronized() {

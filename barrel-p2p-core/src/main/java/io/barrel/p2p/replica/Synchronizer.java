@@ -47,6 +47,9 @@ final class Synchronizer implements SyncListener {
     /** Whether it is behind because of a pause: then it proves nothing that it finds its peers dead. */
     private boolean paused;
 
+    /** Whether the monotonic clock has shown that pause: then peers must not synchronize from this copy. */
+    private boolean stalled;
+
     /** Whether it has refused entries for want of room, and has had none since. */
     private boolean full;
 
@@ -64,6 +67,8 @@ final class Synchronizer implements SyncListener {
     private long progressAt;
     private long neighbourAt;
     private long tryContactsAt;
+    private long contactsTriedAt;
+    private long wokenAt;
 
     /** The period of the timer; 0 if it is not set. */
     private long period;
@@ -96,11 +101,14 @@ final class Synchronizer implements SyncListener {
     void at(long when) {
         long wallNow = ports.wallMillis().getAsLong();
         boolean beating = period != 0 && period <= HEARTBEAT_MILLIS;
-        boolean missed = when - now >= PAUSE_MILLIS || wallNow - wall >= PAUSE_MILLIS;
+        boolean stoodStill = when - now >= PAUSE_MILLIS;
+        boolean missed = stoodStill || wallNow - wall >= PAUSE_MILLIS;
         now = when;
         wall = wallNow;
         if (beating && missed) {
             paused = complete;
+            stalled |= stoodStill;
+            wokenAt = now;
             fallBehind();
         }
     }
@@ -109,6 +117,7 @@ final class Synchronizer implements SyncListener {
     void fallBehind() {
         behind = complete && !left && (!neighbours.isEmpty() || ports.hasPeers().getAsBoolean());
         paused &= behind;
+        stalled &= paused;
         startOver();
     }
 
@@ -145,6 +154,7 @@ final class Synchronizer implements SyncListener {
                 history.started();
             }
         } else if (input instanceof SyncInput.ContactsTried tried) {
+            contactsTriedAt = contactsTried ? contactsTriedAt : now;
             contactsTried = true;
             if (tried.nobodyToAsk() && !complete && !full && !left && !hasNeighbours()) {
                 becomeSynchronized();
@@ -204,6 +214,7 @@ final class Synchronizer implements SyncListener {
         complete = true;
         behind = false;
         paused = false;
+        stalled = false;
         offered = 0;
         history.found(random);
     }
@@ -211,7 +222,10 @@ final class Synchronizer implements SyncListener {
     /** Draws the consequences of an input, and publishes the state. */
     void settle() {
         noteOverflow();
-        if (!complete && started && !full && !left && contactsTried && hasAskedAll()) {
+        // A contact that is known as a member is not dialled, and may have become the neighbour of a neighbour just
+        // now.
+        boolean searched = contactsTried && neighbours.areComparedSince(contactsTriedAt);
+        if ((stalled || (!complete && started && !full && searched)) && !left && hasAskedAll()) {
             becomeSynchronized();
         } else if (behind && !paused && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
             // They have just started, and copy from this node.
@@ -228,6 +242,7 @@ final class Synchronizer implements SyncListener {
             complete = false;
             behind = false;
             paused = false;
+            stalled = false;
             epoch++;
         }
     }
@@ -270,7 +285,11 @@ final class Synchronizer implements SyncListener {
     @Override
     public CopyState state(boolean withArchive) {
         noteOverflow();
-        int distance = complete && !lineages.isStale() ? 0 : full ? CopyState.FAR : neighbours.distance();
+        int distance = complete && !stalled && !lineages.isStale() ? 0 : full ? CopyState.FAR : neighbours.distance();
+        if (stalled && now - wokenAt < PAUSE_MILLIS) {
+            // Its former neighbours may be about to link again.
+            distance = 1;
+        }
         return new CopyState(
                 history.lineage(),
                 history.lineageSince(),
@@ -330,7 +349,7 @@ final class Synchronizer implements SyncListener {
         CopyState peer = session.peerState;
         if (session.epoch == epoch && !full && lineages.completed(session)) {
             if (peer == null || session.withArchive || peer.full()) {
-                neighbours.compared(session.peer(), peer == null ? 0 : peer.distance());
+                neighbours.compared(session.peer(), peer == null ? 0 : peer.distance(), session.startedAt);
             }
             if (peer == null) {
                 becomeSynchronized();
