@@ -1,0 +1,205 @@
+package io.barrel.p2p.test;
+
+import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Violation.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outside record of a deployment: which changes were asked for, and which were acknowledged. It judges what one node
+ * reads, and never compares nodes with each other. A key must show its last acknowledged change or a later one. There
+ * are two excuses:
+ *
+ * <ul>
+ *   <li>Every disk that ever had the change was destroyed, and no orderly stop beside a reachable peer left it behind.
+ *   <li>When a tombstone passed the retention, a copy that was apart still had an older value of that key.
+ * </ul>
+ */
+final class Acknowledgements {
+
+    private final List<Change> changes = new ArrayList<>();
+    private final Map<Key, List<Change>> byKey = new LinkedHashMap<>();
+    private final Map<String, Change> byValue = new HashMap<>();
+    private final List<Key> keys = new ArrayList<>();
+    private final List<DiskRecord> disks = new ArrayList<>();
+    private final List<DiskRecord> destroyed = new ArrayList<>();
+
+    DiskRecord newDisk(int node) {
+        DiskRecord disk = new DiskRecord(node);
+        disks.add(disk);
+        return disk;
+    }
+
+    void destroy(DiskRecord disk) {
+        disks.remove(disk);
+        destroyed.add(disk);
+    }
+
+    /** A change is about to be asked for: a removal, or a write of a new value. */
+    Change ask(Key key, boolean removal, DiskRecord origin) {
+        Change change = new Change(key, removal ? null : "v" + changes.size(), origin);
+        changes.add(change);
+        if (!byKey.containsKey(key) && !key.name().isEmpty()) {
+            keys.add(key);
+        }
+        byKey.computeIfAbsent(key, first -> new ArrayList<>(2)).add(change);
+        if (change.value != null) {
+            byValue.put(change.value, change);
+        }
+        return change;
+    }
+
+    /** An acknowledgement says that the change is on the disk of its node, whether the node wrote anything or not. */
+    void acknowledge(Change change) {
+        change.acknowledged = true;
+        change.origin.got(change.key, change.madeAt);
+    }
+
+    List<Change> changes() {
+        return changes;
+    }
+
+    /** The keys that were ever named, oldest first. */
+    List<Key> keys() {
+        return keys;
+    }
+
+    Change withValue(String value) {
+        return Objects.requireNonNull(byValue.get(value), value);
+    }
+
+    /** The changes of a key, and those that cleared its map, that a node has carried out. */
+    List<Change> history(Key key) {
+        List<Change> history = new ArrayList<>(byKey.getOrDefault(key, List.of()));
+        history.addAll(byKey.getOrDefault(key.all(), List.of()));
+        history.removeIf(change -> change.madeAt == Change.NEVER);
+        return history;
+    }
+
+    /** These nodes have stopped in order beside a reachable peer. What only they have is owed from now on. */
+    void handedOver(List<DiskRecord> stopped) {
+        List<DiskRecord> others = new ArrayList<>(disks);
+        others.removeAll(stopped);
+        for (Change change : changes) {
+            change.owed |= change.acknowledged && anyHad(stopped, change) && !anyHad(others, change);
+        }
+    }
+
+    private static boolean anyHad(List<DiskRecord> among, Change change) {
+        for (DiskRecord disk : among) {
+            if (disk.had(change)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Tombstones until this time may be dropped from now on.
+     *
+     * @param together whether two copies have had the time and the network to compare themselves
+     * @param unread whether a node is paused, so that older values may wait among the messages that it has not read
+     */
+    void passRetention(long until, BiPredicate<DiskRecord, DiskRecord> together, Predicate<DiskRecord> unread) {
+        for (Change change : changes) {
+            if (change.outlived != null || change.endsAt > until) {
+                continue;
+            }
+            Set<Key> outlived = change.passRetention();
+            for (DiskRecord stale : disks) {
+                boolean paused = unread.test(stale);
+                boolean apart = !stale.had(change)
+                        && disks.stream().noneMatch(disk -> disk.had(change) && together.test(disk, stale));
+                for (Key key : change.key.name().isEmpty() ? keys : List.of(change.key)) {
+                    if (paused || (apart && stale.knows(key) && !stale.had(key, change.madeAt))) {
+                        outlived.add(key);
+                    }
+                }
+            }
+        }
+    }
+
+    /** A node has set an entry aside. Returns false if it wrote that entry itself and no other disk ever had it. */
+    boolean setAside(DiskRecord disk, Key key) {
+        long madeAt = disk.setAside(key);
+        return history(key).stream()
+                .filter(change -> change.madeAt == madeAt && change.origin == disk && change.acknowledged)
+                .allMatch(change -> anyHad(disks, change) || anyHad(destroyed, change));
+    }
+
+    /** Whether a change must have its effect on every node in the end. */
+    boolean isBinding(Change change) {
+        return change.acknowledged && (change.owed || anyHad(disks, change));
+    }
+
+    /**
+     * Judges what a node reads.
+     *
+     * @param binding the changes that the node must know
+     * @param now the time of the wall clocks
+     * @param expiredBefore values whose time to live ended before this must be gone
+     * @param cameBack is told each key that has a removed value again, and may
+     */
+    List<Violation> judge(
+            Function<Key, @Nullable String> reads,
+            Predicate<Change> binding,
+            long now,
+            long expiredBefore,
+            Set<Key> cameBack) {
+        List<Violation> violations = new ArrayList<>();
+        for (Key key : keys) {
+            List<Change> history = history(key);
+            Change last = null;
+            for (Change change : history) {
+                if ((last == null || change.madeAt > last.madeAt) && binding.test(change)) {
+                    last = change;
+                }
+            }
+            if (last != null) {
+                String value = reads.apply(key);
+                (value == null
+                                ? judgeAbsence(history, last, now)
+                                : judgeValue(withValue(value), history, last, expiredBefore, cameBack))
+                        .ifPresent(violations::add);
+            }
+        }
+        return violations;
+    }
+
+    private Optional<Violation> judgeAbsence(List<Change> history, Change last, long now) {
+        if (history.stream().anyMatch(change -> change.madeAt >= last.madeAt && change.endsAt <= now)) {
+            return Optional.empty();
+        }
+        boolean deleted = Stream.concat(disks.stream(), destroyed.stream()).anyMatch(disk -> disk.hasDeleted(last));
+        return Optional.of(new Violation(deleted ? Kind.DELETED : Kind.MISSING, "lacks " + last));
+    }
+
+    private static Optional<Violation> judgeValue(
+            Change read, List<Change> history, Change last, long expiredBefore, Set<Key> cameBack) {
+        if (!read.key.isReminder() && read.endsAt < expiredBefore) {
+            return Optional.of(new Violation(Kind.WITHOUT_EFFECT, "has the expired " + read));
+        }
+        if (read.madeAt >= last.madeAt) {
+            return Optional.empty();
+        }
+        if (history.stream()
+                .anyMatch(change -> change.madeAt >= last.madeAt
+                        && change.outlived != null
+                        && change.outlived.contains(read.key))) {
+            cameBack.add(read.key);
+            return Optional.empty();
+        }
+        return Optional.of(new Violation(Kind.WITHOUT_EFFECT, "has " + read + " in spite of " + last));
+    }
+}

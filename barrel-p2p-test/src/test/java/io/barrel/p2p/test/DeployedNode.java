@@ -1,0 +1,87 @@
+package io.barrel.p2p.test;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A node of a {@link Deployment}, for as long as its disk exists. */
+final class DeployedNode {
+
+    final int index;
+    final DiskRecord disk;
+
+    /** Nodes of one cluster are each other's contacts. */
+    int cluster;
+
+    /** Its side of a network partition. */
+    int side;
+
+    /** Null while it is down. */
+    @Nullable
+    DeployedApplication application;
+
+    /** Virtual time; -1 while it is not paused. */
+    long pausedAt = -1;
+
+    /** By the wall clocks, when it first went down since it last ran beside a peer for a while; 0 if it did not. */
+    long downSince;
+
+    boolean leaving;
+
+    /** The peers of which it had not heard when it left, because a network partition had only just healed. */
+    List<DeployedNode> strangers = List.of();
+
+    /** Whether it has said since its start that it is synchronized. */
+    boolean ready;
+
+    /** What it must have when it first says so. */
+    Set<Change> expected = Set.of();
+
+    /** The reminders that it must not fire, since it woke from a pause. */
+    Set<Change> over = Set.of();
+
+    /** The peers that it could reach when it was paused. Without any, it was in a network partition of its own. */
+    List<DeployedNode> peersAtPause = List.of();
+
+    /** Whether its last pause was long, and ended beside a peer that it had before. */
+    boolean woken;
+
+    long resumedAt;
+
+    DeployedNode(DiskRecord disk, int cluster) {
+        this.index = disk.node;
+        this.disk = disk;
+        this.cluster = cluster;
+    }
+
+    boolean isUp() {
+        return application != null;
+    }
+
+    boolean isPaused() {
+        return pausedAt >= 0;
+    }
+
+    /** Whether it gets requests. */
+    boolean serves() {
+        return isUp() && !isPaused();
+    }
+
+    boolean reaches(DeployedNode other) {
+        return other.index != index
+                && other.serves()
+                && !other.leaving
+                && other.cluster == cluster
+                && other.side == side;
+    }
+
+    DeployedApplication application() {
+        return Objects.requireNonNull(application, "the node is down");
+    }
+
+    @Override
+    public String toString() {
+        return "n" + index;
+    }
+}

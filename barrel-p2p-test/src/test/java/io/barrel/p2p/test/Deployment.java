@@ -1,0 +1,356 @@
+package io.barrel.p2p.test;
+
+import static io.barrel.p2p.test.NodeChoice.node;
+
+import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.test.Violation.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Simulated nodes with default settings, and what an operator, a platform and a network do to them. Each method that
+ * takes time returns when it is done. {@link #finish} mends everything and judges by the {@link Acknowledgements}.
+ */
+final class Deployment implements SimProtocols.Listener {
+
+    /** How many names there are for nodes. The name of a node whose disk was destroyed is used again. */
+    static final int NAMES = 12;
+
+    /** A sweep, and two comparisons with a random neighbour. */
+    static final long SWEEP_MILLIS = 62_000;
+
+    private static final long PATIENCE_MILLIS = 300_000;
+    private static final long POLL_MILLIS = 20;
+
+    private final SimCluster cluster;
+    private final SimProtocols protocols;
+    private final Acknowledgements record = new Acknowledgements();
+    private final List<DeployedNode> nodes = new ArrayList<>();
+    private final DeploymentJudge judge;
+    private final List<String> story = new ArrayList<>();
+    private final boolean handlers;
+    private final boolean staticContacts;
+    private int sides;
+
+    /**
+     * Creates it without nodes.
+     *
+     * @param handlers whether the nodes handle reminders
+     * @param staticContacts whether contacts include nodes that are down, as a static list does and DNS does not
+     */
+    Deployment(long seed, boolean handlers, boolean staticContacts) {
+        this.cluster = SimCluster.of(NAMES).seed(seed).whole(SimSettings.DEFAULT);
+        this.protocols = cluster.protocols();
+        this.judge = new DeploymentJudge(cluster, record, nodes);
+        this.handlers = handlers;
+        this.staticContacts = staticContacts;
+        protocols.listen(this);
+    }
+
+    Acknowledgements record() {
+        return record;
+    }
+
+    List<DeployedNode> nodes(Predicate<DeployedNode> which) {
+        return nodes.stream().filter(which).toList();
+    }
+
+    /** What has been found so far. */
+    List<Violation> violations() {
+        return judge.violations();
+    }
+
+    /** What was done, with virtual times. */
+    List<String> story() {
+        return story;
+    }
+
+    void tell(String what) {
+        story.add(cluster.now() + " " + what);
+    }
+
+    /** A node with an empty disk that is not started yet, with the first free name from this one on. */
+    DeployedNode create(int ofCluster, int name) {
+        int index = name % NAMES;
+        if (nodes.stream().anyMatch(node -> node.index == index)) {
+            return create(ofCluster, name + 1);
+        }
+        DeployedNode node = new DeployedNode(record.newDisk(index), ofCluster);
+        protocols.disk(index).observe(node.disk::written);
+        cluster.slow(node(index), Duration.ZERO);
+        nodes.add(node);
+        partition();
+        return node;
+    }
+
+    /** Starts nodes at the same moment. */
+    void start(List<DeployedNode> starting) {
+        tell("start " + starting);
+        discover(starting);
+        for (DeployedNode node : starting) {
+            cluster.start(node(node.index));
+            node.application = new DeployedApplication(cluster, record, node.disk);
+            node.ready = false;
+            node.woken = false;
+            if (handlers) {
+                node.application().handle((change, at) -> judge.fired(node, change, at));
+            }
+        }
+        starting.forEach(judge::started);
+    }
+
+    private void discover(List<DeployedNode> starting) {
+        for (DeployedNode node : nodes) {
+            protocols.contacts(
+                    node.index,
+                    nodes.stream()
+                            .filter(other -> other.cluster == node.cluster)
+                            .filter(other -> staticContacts || other.isUp() || starting.contains(other))
+                            .map(other -> other.index)
+                            .toList());
+        }
+    }
+
+    /** Waits until these nodes are ready, as a rolling update does. */
+    void awaitReady(List<DeployedNode> starting) {
+        if (!await(() -> starting.stream().allMatch(node -> node.ready))) {
+            violations().add(new Violation(Kind.NEVER_SYNCHRONIZED, "one of " + starting + " after its start"));
+        }
+    }
+
+    /** A node leaves the cluster, and still takes requests while its web server drains. */
+    void leave(DeployedNode node) {
+        resume(node);
+        tell("leave " + node);
+        judge.disturbed();
+        beginLeaving(node);
+        cluster.leave(node(node.index));
+    }
+
+    private void beginLeaving(DeployedNode node) {
+        if (!node.leaving) {
+            node.leaving = true;
+            judge.leaves(node);
+        }
+    }
+
+    /** Stops nodes in order, at the same moment. */
+    void stop(List<DeployedNode> stopping) {
+        stopping.forEach(this::resume);
+        tell("stop " + stopping);
+        judge.disturbed();
+        stopping.forEach(this::beginLeaving);
+        List<DiskRecord> besidePeer = stopping.stream()
+                .filter(judge::isBesidePeer)
+                .map(node -> node.disk)
+                .toList();
+        stopping.forEach(node -> cluster.stop(node(node.index)));
+        if (!await(() -> stopping.stream().noneMatch(node -> cluster.isUp(node.index)))) {
+            violations().add(new Violation(Kind.NEVER_STOPPED, "one of " + stopping));
+        }
+        stopping.forEach(this::ended);
+        record.handedOver(besidePeer);
+    }
+
+    void kill(DeployedNode node) {
+        tell("kill " + node);
+        judge.disturbed();
+        cluster.crash(node(node.index));
+        ended(node);
+    }
+
+    private void ended(DeployedNode node) {
+        node.application = null;
+        judge.ended(node);
+        node.leaving = false;
+        node.pausedAt = -1;
+        discover(List.of());
+    }
+
+    /** Destroys the disk of a node that is down. */
+    void destroy(DeployedNode node) {
+        tell("destroy " + node);
+        nodes.remove(node);
+        record.destroy(node.disk);
+        protocols.disk(node.index).wipe();
+        discover(List.of());
+    }
+
+    void pause(DeployedNode node) {
+        tell("pause " + node);
+        judge.disturbed();
+        node.pausedAt = cluster.now();
+        judge.pauses(node);
+        cluster.pause(node(node.index));
+    }
+
+    void resume(DeployedNode node) {
+        if (!node.isPaused()) {
+            return;
+        }
+        tell("resume " + node);
+        judge.disturbed();
+        judge.resumes(node);
+        node.pausedAt = -1;
+        cluster.resume(node(node.index));
+    }
+
+    /** Puts nodes on a new side of a network partition. */
+    void isolate(List<DeployedNode> group) {
+        tell("isolate " + group);
+        judge.disturbed();
+        sides++;
+        group.forEach(node -> node.side = sides);
+        partition();
+    }
+
+    private void partition() {
+        NodeChoice[] groups = new NodeChoice[sides + 1];
+        for (int i = 0; i <= sides; i++) {
+            int side = i;
+            groups[i] = any -> nodes.stream()
+                    .filter(node -> node.side == side)
+                    .map(node -> node.index)
+                    .toList();
+        }
+        cluster.islands(groups);
+    }
+
+    void heal() {
+        tell("heal");
+        judge.disturbed();
+        if (sides > 0) {
+            judge.mended();
+        }
+        sides = 0;
+        nodes.forEach(node -> node.side = 0);
+        cluster.heal();
+    }
+
+    /** From now on a node needs this long for each input. */
+    void slow(DeployedNode node, int millis) {
+        tell("slow " + node + " " + millis);
+        cluster.slow(node(node.index), Duration.ofMillis(millis));
+    }
+
+    /** All nodes become each other's contacts, and those of foreign clusters that run are told to join. */
+    void merge() {
+        List<DeployedNode> foreign = nodes(node -> node.cluster != 0);
+        if (foreign.isEmpty()) {
+            return;
+        }
+        tell("merge " + foreign);
+        judge.disturbed();
+        List<DeployedNode> contacts = nodes(node -> node.cluster == 0 && node.serves());
+        judge.mended();
+        foreign.forEach(node -> node.cluster = 0);
+        discover(List.of());
+        for (DeployedNode node : foreign) {
+            if (node.serves() && !contacts.isEmpty()) {
+                cluster.join(node.index, contacts.get(0).index);
+            }
+        }
+    }
+
+    /** Sets all wall clocks forward. */
+    void jump(Duration time) {
+        tell("jump " + time);
+        protocols.skip(time);
+        judge.jumped();
+    }
+
+    private long wall() {
+        return protocols.wallMillis(0);
+    }
+
+    /** Lets virtual time pass, and judges each node at the moment at which it is first synchronized. */
+    void pass(long millis) {
+        long end = cluster.now() + millis;
+        while (cluster.now() < end) {
+            boolean starting = false;
+            for (DeployedNode node : nodes) {
+                starting |= !node.ready && node.serves() && cluster.isUp(node.index) && !becomesReady(node);
+            }
+            cluster.settle(Duration.ofMillis(Math.min(end - cluster.now(), starting ? POLL_MILLIS : millis)));
+        }
+    }
+
+    private boolean becomesReady(DeployedNode node) {
+        node.ready = node.application().isSynchronized();
+        if (node.ready) {
+            tell("ready " + node);
+            judge.ready(node);
+        }
+        return node.ready;
+    }
+
+    /** Lets time pass until a condition holds; false if it does not within five minutes. */
+    boolean await(BooleanSupplier condition) {
+        long end = cluster.now() + PATIENCE_MILLIS;
+        while (!condition.getAsBoolean() && cluster.now() < end) {
+            pass(POLL_MILLIS);
+        }
+        return condition.getAsBoolean();
+    }
+
+    /** Mends the network, starts every node that has a disk, waits until all is quiet, and returns what is wrong. */
+    List<Violation> finish() {
+        heal();
+        nodes.forEach(this::resume);
+        nodes.forEach(node -> cluster.slow(node(node.index), Duration.ZERO));
+        merge();
+        start(nodes(node -> !node.isUp()));
+        long begun = wall();
+        List<Violation> last;
+        do {
+            pass(SWEEP_MILLIS);
+            last = judge.verdict(begun);
+        } while (!last.isEmpty() && wall() - begun < PATIENCE_MILLIS);
+        violations().addAll(last);
+        return violations();
+    }
+
+    /** How much has happened, and how often an excuse was needed. */
+    DeploymentCounts counts() {
+        return judge.counts();
+    }
+
+    @Override
+    public void sync(int index, NodeOutput.OfSync output) {
+        if (output.output() instanceof SyncOutput.SetAside aside) {
+            DeployedNode node = nodes(any -> any.index == index).get(0);
+            tell(node + " sets " + aside.entries().size() + " aside");
+            judge.setAside(node, aside.entries());
+        }
+    }
+
+    @Override
+    public void handedOver(int index, NodeOutput.HandedOver result) {
+        tell("n" + index + " " + result);
+    }
+
+    @Override
+    public void notified(int index, PartNotice notice) {
+        for (DeployedNode node : nodes) {
+            if (node.index == index && node.isUp()) {
+                node.application().notified(notice);
+            }
+        }
+    }
+
+    @Override
+    public void answered(int index, Command command, Answer answer) {
+        for (DeployedNode node : nodes) {
+            if (node.index == index && node.isUp()) {
+                node.application().answered(command, answer);
+            }
+        }
+    }
+}

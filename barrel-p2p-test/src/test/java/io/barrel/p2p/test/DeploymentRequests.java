@@ -1,0 +1,118 @@
+package io.barrel.p2p.test;
+
+import io.barrel.p2p.test.Change.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Random requests of users to the nodes of a deployment. */
+final class DeploymentRequests {
+
+    /** The only map that is cleared, so that a {@code clear} hides no loss in the other. */
+    private static final String CLEARED = "sessions";
+
+    private static final List<String> SPACES = List.of("settings", "settings", CLEARED, Key.REMINDERS, Key.REMINDERS);
+
+    private final Deployment deployment;
+    private final SplittableRandom random;
+
+    DeploymentRequests(Deployment deployment, SplittableRandom random) {
+        this.deployment = deployment;
+        this.random = random;
+    }
+
+    /** A few writes and removals, each on one of these nodes. */
+    void some(List<DeployedNode> nodes) {
+        for (int i = random.nextInt(1, 2 + 2 * nodes.size()); i > 0; i--) {
+            DeployedApplication application = any(nodes).application();
+            int what = random.nextInt(10);
+            Change change;
+            if (what < 3) {
+                change = application.remove(keyKnownTo(application));
+            } else {
+                change = application.write(what == 3 ? oldKey() : newKey(any(SPACES)), time());
+            }
+            tell(change);
+            deployment.pass(random.nextInt(1, 60));
+        }
+    }
+
+    /** More lasting entries than one message carries. */
+    void many(DeployedNode node) {
+        String space = random.nextInt(4) == 0 ? Key.REMINDERS : SPACES.get(0);
+        int count = random.nextInt(600, 1_600);
+        deployment.tell(count + " entries of " + space + " on " + node);
+        Change last = node.application().write(newKey(space), null);
+        for (int i = 1; i < count; i++) {
+            last = node.application().write(newKey(space), null);
+        }
+        awaitAcknowledgement(last);
+    }
+
+    /** A write on one node, and its removal on another as soon as it is acknowledged. */
+    void writeThenRemove(DeployedNode writer, DeployedNode remover) {
+        Change write = writer.application().write(newKey(any(SPACES)), null);
+        tell(write);
+        awaitAcknowledgement(write);
+        tell(remover.application().remove(write.key));
+        deployment.pass(1);
+    }
+
+    /** Reminders that are due within seconds. */
+    List<Key> dueSoon(DeployedNode node) {
+        return random.ints(6, 2_000, 12_000)
+                .mapToObj(millis -> node.application().write(newKey(Key.REMINDERS), Duration.ofMillis(millis)).key)
+                .toList();
+    }
+
+    void clear(DeployedNode node) {
+        tell(node.application().remove(new Key(CLEARED, "")));
+        deployment.pass(1);
+    }
+
+    private void awaitAcknowledgement(Change change) {
+        if (!deployment.await(() -> change.acknowledged)) {
+            throw new IllegalStateException("A node that runs has not acknowledged " + change);
+        }
+    }
+
+    private void tell(Change change) {
+        deployment.tell((change.value == null ? "remove " : "write " + change.value + " to ") + change.key + " on n"
+                + change.origin.node);
+    }
+
+    private Key newKey(String space) {
+        return new Key(space, "k" + deployment.record().keys().size());
+    }
+
+    /** Users mostly remove what they see. */
+    private Key keyKnownTo(DeployedApplication application) {
+        Key key = oldKey();
+        for (int i = 0; i < 3 && application.read(key) == null; i++) {
+            key = oldKey();
+        }
+        return key;
+    }
+
+    /** One of the latest keys, or any. */
+    private Key oldKey() {
+        List<Key> keys = deployment.record().keys();
+        if (keys.isEmpty()) {
+            return newKey(any(SPACES));
+        }
+        return any(random.nextBoolean() ? keys : keys.subList(Math.max(0, keys.size() - 4), keys.size()));
+    }
+
+    private @Nullable Duration time() {
+        return switch (random.nextInt(10)) {
+            case 0, 1 -> Duration.ofMillis(random.nextInt(100, 10_000));
+            case 2 -> Duration.ofMinutes(random.nextInt(1, 3_000));
+            default -> null;
+        };
+    }
+
+    private <T> T any(List<T> among) {
+        return among.get(random.nextInt(among.size()));
+    }
+}

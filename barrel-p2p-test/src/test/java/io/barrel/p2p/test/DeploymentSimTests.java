@@ -1,0 +1,152 @@
+package io.barrel.p2p.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.test.Change.Key;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sequences that the {@link DeploymentScenario} has found. In the first three, release e3651f1 deletes entries. */
+class DeploymentSimTests {
+
+    private static final String MAP = "settings";
+
+    private Deployment deployment = new Deployment(1, false, false);
+
+    private List<DeployedNode> start(int cluster, int count) {
+        List<DeployedNode> nodes = IntStream.range(0, count)
+                .mapToObj(i -> deployment.create(cluster, 0))
+                .toList();
+        deployment.start(nodes);
+        deployment.pass(5_000);
+        return nodes;
+    }
+
+    private void write(DeployedNode node, String space, String prefix, int count) {
+        List<Change> writes = IntStream.range(0, count)
+                .mapToObj(i -> node.application().write(new Key(space, prefix + i), null))
+                .toList();
+        deployment.pass(2_000);
+        assertThat(writes).allMatch(write -> write.acknowledged);
+    }
+
+    private void restartTogether(List<DeployedNode> nodes) {
+        deployment.stop(nodes);
+        deployment.pass(2_000);
+        deployment.start(nodes);
+        deployment.pass(5_000);
+    }
+
+    private void removeAndWaitThreeHours(DeployedNode node) {
+        node.application().remove(new Key(MAP, "k0"));
+        node.application().remove(new Key(Key.REMINDERS, "k0"));
+        deployment.pass(1_000);
+        deployment.jump(Duration.ofHours(3));
+        deployment.pass(Deployment.SWEEP_MILLIS);
+    }
+
+    @Test
+    void emptyNodeThatJoinsHoursAfterARestartAndARemovalDeletesNothing() {
+        List<DeployedNode> old = start(0, 2);
+        write(old.get(0), MAP, "k", 3_000);
+        deployment.pass(Deployment.SWEEP_MILLIS);
+        restartTogether(old);
+        removeAndWaitThreeHours(old.get(0));
+        deployment.slow(old.get(1), 30);
+
+        start(0, 1);
+
+        assertThat(deployment.finish()).isEmpty();
+    }
+
+    @Test
+    void foreignNodeWithAPastOfItsOwnDeletesNothing() {
+        List<DeployedNode> foreign = start(1, 2);
+        List<DeployedNode> production = start(0, 2);
+        write(foreign.get(0), MAP, "k", 1);
+        write(foreign.get(0), Key.REMINDERS, "k", 1);
+        write(production.get(0), MAP, "kept", 100);
+        write(production.get(0), Key.REMINDERS, "kept", 20);
+        deployment.pass(Deployment.SWEEP_MILLIS);
+        restartTogether(production);
+        removeAndWaitThreeHours(foreign.get(0));
+
+        deployment.merge();
+
+        assertThat(deployment.finish()).isEmpty();
+    }
+
+    /** The seed decides which two nodes meet first. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void reminderThatFiresOnAnIsolatedNodeDeletesNoOtherReminders(long seed) {
+        deployment = new Deployment(seed, true, false);
+        List<DeployedNode> nodes = start(0, 3);
+        deployment.isolate(List.of(nodes.get(2)));
+        deployment.pass(10_000);
+        write(nodes.get(0), Key.REMINDERS, "kept", 20);
+        deployment.pass(Deployment.SWEEP_MILLIS);
+        deployment.isolate(List.of(nodes.get(1)));
+        Change ordinary = nodes.get(2).application().write(new Key(Key.REMINDERS, "ordinary"), Duration.ofSeconds(5));
+        deployment.pass(30_000);
+        assertThat(ordinary.endsAt).as("when it fired").isNotEqualTo(Change.NEVER);
+        deployment.jump(Duration.ofMinutes(30));
+        deployment.pass(Deployment.SWEEP_MILLIS);
+
+        deployment.heal();
+
+        assertThat(deployment.finish()).isEmpty();
+    }
+
+    @Test
+    void nodeThatStopsJustAfterAPartitionHandsOverToAMemberThatItTookForDead() {
+        List<DeployedNode> nodes = start(0, 2);
+        deployment.isolate(List.of(nodes.get(1)));
+        write(nodes.get(1), MAP, "k", 1);
+        deployment.pass(40_000);
+        deployment.heal();
+
+        deployment.stop(List.of(nodes.get(1)));
+        deployment.destroy(nodes.get(1));
+
+        assertThat(deployment.finish()).isEmpty();
+        assertThat(nodes.get(0).application().read(new Key(MAP, "k0"))).isNotNull();
+    }
+
+    /** The seed decides which contact the new node dials first. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void newNodeIsNotSynchronizedByOneThatHasJustWokenFromAPause(long seed) {
+        deployment = new Deployment(seed, false, false);
+        List<DeployedNode> nodes = start(0, 2);
+        write(nodes.get(0), MAP, "before", 1);
+        deployment.pause(nodes.get(1));
+        deployment.pass(30_000);
+        write(nodes.get(0), MAP, "meanwhile", 1);
+        deployment.slow(nodes.get(0), 50);
+
+        deployment.resume(nodes.get(1));
+        start(0, 1);
+
+        assertThat(deployment.finish()).isEmpty();
+    }
+
+    /** The seed decides whether they dial each other first, and which of them then finds the third. */
+    @Test
+    void nodesThatStartTogetherGetTheEntriesOfOneThatWasAlone() {
+        for (long seed = 0; seed < 100; seed++) {
+            deployment = new Deployment(seed, false, false);
+            write(start(0, 1).get(0), MAP, "k", 1);
+            List<DeployedNode> two = List.of(deployment.create(0, 0), deployment.create(0, 0));
+
+            deployment.start(two);
+            deployment.awaitReady(two);
+
+            assertThat(deployment.violations()).as("seed %d", seed).isEmpty();
+        }
+    }
+}

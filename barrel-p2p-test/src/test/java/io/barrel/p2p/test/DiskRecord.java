@@ -1,0 +1,67 @@
+package io.barrel.p2p.test;
+
+import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.test.Change.Key;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * What has ever been written to one disk. A deletion by the node does not shorten this record, so a node cannot excuse
+ * a loss by causing it.
+ */
+final class DiskRecord {
+
+    final int node;
+    private final Map<Key, Long> latest = new HashMap<>();
+    private final Map<Key, Long> deleted = new HashMap<>();
+
+    DiskRecord(int node) {
+        this.node = node;
+    }
+
+    /** The key of a map's or a reminder's entry is the map or topic, the character 0 and the name. */
+    static Key key(String ofEntry) {
+        int end = ofEntry.indexOf(0);
+        return new Key(ofEntry.substring(0, Math.max(0, end)), ofEntry.substring(end + 1));
+    }
+
+    void written(NodeOutput.Keep change) {
+        Key key = key(change.key().toStringUtf8());
+        ReplicaEntry entry = change.entry();
+        if (entry == null) {
+            deleted.put(key, latest.getOrDefault(key, 0L));
+        } else {
+            got(key, HybridClock.millis(ReplicaPolicy.stamp(entry.version(), 0)));
+        }
+    }
+
+    void got(Key key, long madeAt) {
+        latest.merge(key, madeAt, Math::max);
+    }
+
+    /** Whether it got this change or one that replaces it. */
+    boolean had(Change change) {
+        return had(change.key, change.madeAt);
+    }
+
+    boolean had(Key key, long madeAt) {
+        return latest.getOrDefault(key, 0L) >= madeAt || latest.getOrDefault(key.all(), 0L) >= madeAt;
+    }
+
+    /** The node has set the entry of a key aside. Returns the time of its change. */
+    long setAside(Key key) {
+        Long madeAt = latest.remove(key);
+        return madeAt == null ? 0 : madeAt;
+    }
+
+    boolean knows(Key key) {
+        return latest.containsKey(key);
+    }
+
+    boolean hasDeleted(Change change) {
+        return deleted.getOrDefault(change.key, 0L) >= change.madeAt;
+    }
+}
