@@ -95,6 +95,11 @@ final class HandOver {
         underWay = true;
         deadline = now + timeoutMillis;
         patience = FIRST_PATIENCE_MILLIS;
+        if (candidates.isEmpty()
+                && !parts.durable().stream().allMatch(part -> part.sync().hasBeenSynchronized())) {
+            // It has not found out whether there are other members.
+            failure = Outcome.UNREACHABLE;
+        }
         if (parts.durable().stream().allMatch(part -> part.sync().entries() == 0)) {
             end(Outcome.EMPTY, null);
         } else {

@@ -137,12 +137,15 @@ final class DurableStore extends Store {
 
     @Override
     boolean wins(ReplicaEntry entry, @Nullable ReplicaEntry before) {
-        boolean sameRemoval = before != null
+        if (before != null
                 && (before.isArchived() || entry.isArchived())
                 && before.version().equals(entry.version())
                 && rules.isRemoval(before)
-                && rules.isRemoval(entry);
-        return before != null && sameRemoval ? !before.isArchived() : super.wins(entry, before);
+                && rules.isRemoval(entry)) {
+            // Two forms of one removal.
+            return !before.isArchived();
+        }
+        return super.wins(entry, before);
     }
 
     @Override
