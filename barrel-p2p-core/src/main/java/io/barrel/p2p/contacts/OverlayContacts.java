@@ -16,6 +16,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -186,6 +187,24 @@ public final class OverlayContacts {
                         .addKeyValue("node", self)
                         .log("No contact that was not met before, of {} to try", attempts.known());
                 exhausted.accept(false);
+            }
+        });
+    }
+
+    /** Links to the first contact that answers and is none of these, without joining. Reports null if there is none. */
+    public void reach(List<Peer> except, Consumer<@Nullable Peer> reached) {
+        Predicate<Contact> skipped = contact -> except.stream()
+                .anyMatch(peer ->
+                        peer.address().equals(contact.address()) || peer.node().equals(contact.node()));
+        finder.find(source, skipped, new ContactFinder.Outcome() {
+            @Override
+            public void reached(Peer contact) {
+                reached.accept(contact);
+            }
+
+            @Override
+            public void nobody(ContactAttempts attempts) {
+                reached.accept(null);
             }
         });
     }

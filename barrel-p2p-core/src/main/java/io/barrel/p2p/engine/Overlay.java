@@ -385,6 +385,8 @@ final class Overlay implements TransportListener, LinkTable.Owner {
             parts.kept().accept(keep);
         } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
             parts.sync().accept(output);
+        } else if (output instanceof NodeOutput.FindContact find) {
+            contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
         } else if (output instanceof NodeOutput.Parted) {
             farewells.heard();
         } else if (output instanceof NodeOutput.SeekContact) {

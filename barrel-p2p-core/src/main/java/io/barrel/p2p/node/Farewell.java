@@ -160,6 +160,7 @@ final class Farewell {
                 || input instanceof NodeInput.ContactsTried
                 || input instanceof NodeInput.OfSync
                 || input instanceof NodeInput.HandOver
+                || input instanceof NodeInput.ContactFound
                 || input instanceof NodeInput.ProbeEnded
                 || input instanceof NodeInput.Introduced
                 || input instanceof NodeInput.ClockRead) {

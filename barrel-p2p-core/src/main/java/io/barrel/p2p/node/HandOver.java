@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes sure that a node that stops does not take the only copy of its durable parts along (docs/protocol.md, Hand-over).
  * It compares them with one member after the other, until one that stays has stored the result. The members are those
- * that it knew when it left the overlay, which may have been long before.
+ * that it knew when it left the overlay, which may have been long before. After them it tries its contacts.
  */
 final class HandOver {
 
@@ -34,10 +34,16 @@ final class HandOver {
     /** How many of them are dialled at once. */
     private static final int DIALS = 16;
 
+    /** How many contacts are asked at most. */
+    private static final int MOST_SEARCHES = 16;
+
     private static final long TICK_MILLIS = 250;
 
     /** After this silence the next member is asked. It doubles each time, so that a slow one gets its time in the end. */
     private static final long FIRST_PATIENCE_MILLIS = 1_000;
+
+    /** How long contacts may take to answer. The last node of a cluster waits this long if it has silent ones. */
+    private static final long CONTACTS_MILLIS = 2_000;
 
     private final NodeId self;
     private final ReplicatedParts parts;
@@ -48,6 +54,9 @@ final class HandOver {
     private final Map<NodeId, Peer> candidates = new LinkedHashMap<>();
 
     private final Set<NodeId> dialled = new HashSet<>();
+
+    /** Those that were reached and have not taken the entries. */
+    private final Map<NodeId, Peer> declined = new LinkedHashMap<>();
 
     /** What the member that is being asked has answered, by part. */
     private final Map<String, Receipt> receipts = new HashMap<>();
@@ -64,6 +73,11 @@ final class HandOver {
     private long deadline;
     private long heardAt;
     private long patience;
+
+    /** When the search for a contact ends; 0 if none is under way. */
+    private long searchUntil;
+
+    private int searches;
 
     HandOver(NodeId self, ReplicatedParts parts, NodeLinks links, Consumer<NodeOutput> outputs) {
         this.self = self;
@@ -152,7 +166,7 @@ final class HandOver {
             return;
         }
         asked = null;
-        candidates.remove(peer);
+        decline(peer);
         switch (Collections.min(receipts.values())) {
             case STORED -> end(Outcome.TAKEN, peer);
             case RECEIVED -> unconfirmed = peer;
@@ -173,6 +187,10 @@ final class HandOver {
             return;
         }
         outputs.accept(new NodeOutput.Schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, deadline - now)));
+        if (searchUntil != 0 && now >= searchUntil) {
+            giveUp(failure);
+            return;
+        }
         NodeId silent = asked;
         if (silent != null && now - heardAt >= patience) {
             patience *= 2;
@@ -191,7 +209,10 @@ final class HandOver {
         if (!underWay || asked != null) {
             return;
         }
-        candidates.keySet().removeIf(peer -> links.isLinked(peer) && !links.isCapable(peer, ClaimReplica.CAPABILITY));
+        candidates.keySet().stream()
+                .filter(peer -> links.isLinked(peer) && !links.isCapable(peer, ClaimReplica.CAPABILITY))
+                .toList()
+                .forEach(this::decline);
         NodeId next =
                 candidates.keySet().stream().filter(links::isLinked).findFirst().orElse(null);
         if (next != null) {
@@ -199,11 +220,39 @@ final class HandOver {
             heardAt = now;
             receipts.clear();
             parts.sync(new SyncInput.HandOver(next), now);
-        } else if (candidates.isEmpty() || unconfirmed != null) {
+        } else if (unconfirmed != null || (candidates.isEmpty() && searchUntil == 0 && searches == MOST_SEARCHES)) {
             giveUp(failure);
-        } else {
+        } else if (!candidates.isEmpty()) {
             dial();
+        } else if (searchUntil == 0) {
+            searches++;
+            searchUntil = now + CONTACTS_MILLIS;
+            outputs.accept(new NodeOutput.FindContact(List.copyOf(declined.values())));
         }
+    }
+
+    private void decline(NodeId peer) {
+        Peer reached = candidates.remove(peer);
+        if (reached != null) {
+            declined.put(peer, reached);
+        }
+    }
+
+    /** The search for a contact has ended; null if none answered. */
+    void found(@Nullable Peer contact, long now) {
+        if (!underWay || searchUntil == 0) {
+            return;
+        }
+        searchUntil = 0;
+        if (contact == null) {
+            giveUp(failure);
+            return;
+        }
+        // One that has declined may be found again under another address.
+        if (!declined.containsKey(contact.node())) {
+            candidates.put(contact.node(), contact);
+        }
+        proceed(now);
     }
 
     private void dial() {

@@ -113,6 +113,9 @@ public sealed interface NodeInput {
      */
     record HandOver(long timeoutMillis) implements NodeInput {}
 
+    /** Answers {@link NodeOutput.FindContact}: a contact that is linked now, or null if none answered. */
+    record ContactFound(@Nullable Peer contact) implements NodeInput {}
+
     /** An operator lifted the revocations of a node. */
     record Lifted(NodeId node) implements NodeInput {}
 

@@ -237,6 +237,8 @@ public final class NodeMachine {
             parts.sync(of, now);
         } else if (input instanceof NodeInput.HandOver begin) {
             handOver.begin(begin.timeoutMillis(), now);
+        } else if (input instanceof NodeInput.ContactFound found) {
+            handOver.found(found.contact(), now);
         } else if (input instanceof NodeInput.Lifted lifted) {
             parts.tell(new PartInput.MemberChanged(lifted.node()), now);
         } else if (input instanceof NodeInput.ClockRead read) {

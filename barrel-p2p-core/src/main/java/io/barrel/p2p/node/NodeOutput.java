@@ -16,6 +16,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An action that a node asks for. */
@@ -128,6 +129,9 @@ public sealed interface NodeOutput {
 
     /** See {@link SyncOutput.TryContacts}. */
     record TryContacts() implements NodeOutput {}
+
+    /** Link to any contact but these, without joining through it. Answered by {@link NodeInput.ContactFound}. */
+    record FindContact(List<Peer> except) implements NodeOutput {}
 
     /** A durable part asks something of the disk, or has something to report. */
     record OfSync(String part, SyncOutput output) implements NodeOutput {}

@@ -185,7 +185,7 @@ final class AntiEntropy {
     }
 
     private boolean isUnwanted(ReplicaEntry entry, @Nullable CopyState peer) {
-        return peer != null && peer.full() && !listener.freesRoom(entry);
+        return store.isCleared(entry) || (peer != null && peer.full() && !listener.freesRoom(entry));
     }
 
     /** Ends the comparison and begins the next one that waits. */

@@ -260,6 +260,11 @@ final class DurableStore extends Store {
     }
 
     @Override
+    boolean isCleared(ReplicaEntry entry) {
+        return policy.isExpired(entry);
+    }
+
+    @Override
     boolean needsSweep() {
         return super.needsSweep() || !early.isEmpty();
     }

@@ -149,6 +149,11 @@ class Store {
         return List.of();
     }
 
+    /** Whether an entry has ended with others, and only waits for a sweep: then no peer gets it. */
+    boolean isCleared(ReplicaEntry entry) {
+        return false;
+    }
+
     /** Whether a sweep could find something to do. */
     boolean needsSweep() {
         return tree.expirable() > 0;

@@ -367,7 +367,12 @@ final class Synchronizer implements SyncListener {
     @Override
     public void flushRequested(NodeId peer, long session, CopyState state) {
         noteOverflow();
-        if (!complete && !full && !lineages.isStale() && state.isSynchronized() && !history.isStaleBeside(state)) {
+        if (!complete
+                && !full
+                && !lineages.isStale()
+                && state.isSynchronized()
+                && !history.isStaleBeside(state)
+                && !neighbours.isAnySynchronized()) {
             // The comparison that the peer has led is as good as one of this node.
             history.compared();
             history.inherit(state);

@@ -237,6 +237,19 @@ class MapsReplicaTests {
                 .isEqualTo(other.replica.map().replica().digest());
     }
 
+    /** The peer may have dropped the tombstone already. */
+    @Test
+    void clearedEntriesThatWaitForASweepAreSentToNobody() {
+        one.put("a", "1");
+        now++;
+        one.tell(new MapChange.Clear(MAP));
+
+        compare(one, other);
+
+        assertThat(other.disk).doesNotContainKey(MapEntryCodec.encode(new MapKey(MAP, bytes("a"))));
+        assertThat(other.replica.sync().tombstones()).isOne();
+    }
+
     /** The node that has cleared the map starts last, when others have run for hours with what they had. */
     @Test
     void clearedMapStaysEmptyAfterAStopOfAllNodes() {

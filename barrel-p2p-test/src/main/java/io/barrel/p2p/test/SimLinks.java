@@ -204,6 +204,32 @@ final class SimLinks {
                 }));
     }
 
+    /** Links to a contact that answers, without joining through it. */
+    void findContact(SimNode node, List<SimNode> choice, List<Peer> except) {
+        int incarnation = node.incarnation();
+        List<SimNode> others = choice.stream()
+                .filter(contact -> !except.contains(contact.peer()))
+                .toList();
+        SimNode contact = others.stream()
+                .filter(other -> other.answers() && paths.connects(node, other) && !clocksDiffer(node, other))
+                .findFirst()
+                .orElse(null);
+        Runnable report = () -> {
+            if (node.isUp(incarnation)) {
+                boolean linked = contact != null && node.link(contact.id()) != null;
+                if (contact != null && linked) {
+                    network.linked(node, contact);
+                }
+                network.input(node, new NodeInput.ContactFound(contact != null && linked ? contact.peer() : null));
+            }
+        };
+        if (contact == null) {
+            network.after(others.isEmpty() ? 10 : dialTimeout(), () -> network.reach(node, report));
+        } else {
+            dial(node, contact, report);
+        }
+    }
+
     /** A dial takes three round trips and leads to a link, or takes longer and leads to none. */
     private void dial(SimNode node, SimNode to, Runnable then) {
         int incarnation = node.incarnation();

@@ -99,6 +99,8 @@ final class SimOutputs {
             links.seekStranger(node, network.contactsOf(node));
         } else if (output instanceof NodeOutput.TryContacts) {
             links.tryContacts(node, network.contactsOf(node));
+        } else if (output instanceof NodeOutput.FindContact find) {
+            links.findContact(node, network.contactsOf(node), find.except());
         } else if (output instanceof NodeOutput.OfSync of) {
             disk(node).carryOut(of);
             listener.accept(node, output);

@@ -265,6 +265,18 @@ class AcknowledgedChangesTests {
     }
 
     @Test
+    void nodeWhoseMembersAreGoneHandsOverToAContactThatItHasNotMet() {
+        cluster.stop(two);
+        done(one.p2p().leave());
+        fill(one, 10);
+        cluster.restart(two);
+
+        cluster.stop(one);
+
+        assertThat(map(two).size()).isEqualTo(10);
+    }
+
+    @Test
     void stopEndsWhenItsTimeHasRunOutAndWarnsWithCounts() {
         fill(one, 7);
         cluster.pause(two);

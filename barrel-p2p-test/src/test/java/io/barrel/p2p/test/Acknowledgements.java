@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import io.barrel.p2p.test.Violation.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class Acknowledgements {
 
     private final List<Change> changes = new ArrayList<>();
-    private final Map<Key, List<Change>> byKey = new LinkedHashMap<>();
+    private final Map<EntryName, List<Change>> byKey = new LinkedHashMap<>();
     private final Map<String, Change> byValue = new HashMap<>();
-    private final List<Key> keys = new ArrayList<>();
+    private final List<EntryName> keys = new ArrayList<>();
     private final List<DiskRecord> disks = new ArrayList<>();
     private final List<DiskRecord> destroyed = new ArrayList<>();
 
@@ -47,7 +47,7 @@ final class Acknowledgements {
     }
 
     /** A change is about to be asked for: a removal, or a write of a new value. */
-    Change ask(Key key, boolean removal, DiskRecord origin) {
+    Change ask(EntryName key, boolean removal, DiskRecord origin) {
         Change change = new Change(key, removal ? null : "v" + changes.size(), origin);
         changes.add(change);
         if (!byKey.containsKey(key) && !key.name().isEmpty()) {
@@ -71,7 +71,7 @@ final class Acknowledgements {
     }
 
     /** The keys that were ever named, oldest first. */
-    List<Key> keys() {
+    List<EntryName> keys() {
         return keys;
     }
 
@@ -80,7 +80,7 @@ final class Acknowledgements {
     }
 
     /** The changes of a key, and those that cleared its map, that a node has carried out. */
-    List<Change> history(Key key) {
+    List<Change> history(EntryName key) {
         List<Change> history = new ArrayList<>(byKey.getOrDefault(key, List.of()));
         history.addAll(byKey.getOrDefault(key.all(), List.of()));
         history.removeIf(change -> change.madeAt == Change.NEVER);
@@ -113,16 +113,19 @@ final class Acknowledgements {
      */
     void passRetention(long until, BiPredicate<DiskRecord, DiskRecord> together, Predicate<DiskRecord> unread) {
         for (Change change : changes) {
-            if (change.outlived != null || change.endsAt > until) {
+            if (change.outlived != null || Math.min(change.endsAt, change.calledAt) > until) {
                 continue;
             }
-            Set<Key> outlived = change.passRetention();
+            Set<EntryName> outlived = change.passRetention();
             for (DiskRecord stale : disks) {
                 boolean paused = unread.test(stale);
                 boolean apart = !stale.had(change)
                         && disks.stream().noneMatch(disk -> disk.had(change) && together.test(disk, stale));
-                for (Key key : change.key.name().isEmpty() ? keys : List.of(change.key)) {
-                    if (paused || (apart && stale.knows(key) && !stale.had(key, change.madeAt))) {
+                for (EntryName key : change.key.name().isEmpty() ? keys : List.of(change.key)) {
+                    if (paused
+                            || (apart
+                                    && (stale.knows(key) || wasAsked(stale, key))
+                                    && !stale.had(key, change.madeAt))) {
                         outlived.add(key);
                     }
                 }
@@ -130,8 +133,13 @@ final class Acknowledgements {
         }
     }
 
+    /** Whether a node was asked to change a key, which may not be on its disk yet. */
+    private boolean wasAsked(DiskRecord disk, EntryName key) {
+        return byKey.getOrDefault(key, List.of()).stream().anyMatch(change -> change.origin == disk);
+    }
+
     /** A node has set an entry aside. Returns false if it wrote that entry itself and no other disk ever had it. */
-    boolean setAside(DiskRecord disk, Key key) {
+    boolean setAside(DiskRecord disk, EntryName key) {
         long madeAt = disk.setAside(key);
         return history(key).stream()
                 .filter(change -> change.madeAt == madeAt && change.origin == disk && change.acknowledged)
@@ -152,13 +160,13 @@ final class Acknowledgements {
      * @param cameBack is told each key that has a removed value again, and may
      */
     List<Violation> judge(
-            Function<Key, @Nullable String> reads,
+            Function<EntryName, @Nullable String> reads,
             Predicate<Change> binding,
             long now,
             long expiredBefore,
-            Set<Key> cameBack) {
+            Set<EntryName> cameBack) {
         List<Violation> violations = new ArrayList<>();
-        for (Key key : keys) {
+        for (EntryName key : keys) {
             List<Change> history = history(key);
             Change last = null;
             for (Change change : history) {
@@ -186,7 +194,7 @@ final class Acknowledgements {
     }
 
     private static Optional<Violation> judgeValue(
-            Change read, List<Change> history, Change last, long expiredBefore, Set<Key> cameBack) {
+            Change read, List<Change> history, Change last, long expiredBefore, Set<EntryName> cameBack) {
         if (!read.key.isReminder() && read.endsAt < expiredBefore) {
             return Optional.of(new Violation(Kind.WITHOUT_EFFECT, "has the expired " + read));
         }

@@ -10,7 +10,7 @@ final class Change {
 
     static final long NEVER = Long.MAX_VALUE;
 
-    final Key key;
+    final EntryName key;
 
     /** Unique in a run; null for a removal. */
     final @Nullable String value;
@@ -38,16 +38,16 @@ final class Change {
 
     /** Null until its tombstone is older than the retention; then the keys of which a copy that was apart had an older value. */
     @Nullable
-    Set<Key> outlived;
+    Set<EntryName> outlived;
 
-    Change(Key key, @Nullable String value, DiskRecord origin) {
+    Change(EntryName key, @Nullable String value, DiskRecord origin) {
         this.key = key;
         this.value = value;
         this.origin = origin;
     }
 
     /** The key of a map, or the name of a reminder. The empty name stands for the whole map. */
-    record Key(String space, String name) {
+    record EntryName(String space, String name) {
 
         /** The topic of all reminders; any other space is a map. */
         static final String REMINDERS = "reminders";
@@ -56,8 +56,8 @@ final class Change {
             return space.equals(REMINDERS);
         }
 
-        Key all() {
-            return new Key(space, "");
+        EntryName all() {
+            return new EntryName(space, "");
         }
 
         @Override
@@ -74,8 +74,8 @@ final class Change {
     }
 
     /** Its tombstone may be dropped from now on. Returns the set of keys for which that is an excuse, to be filled. */
-    Set<Key> passRetention() {
-        Set<Key> keys = new HashSet<>();
+    Set<EntryName> passRetention() {
+        Set<EntryName> keys = new HashSet<>();
         outlived = keys;
         return keys;
     }

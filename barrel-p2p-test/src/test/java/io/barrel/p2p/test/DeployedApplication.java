@@ -13,7 +13,7 @@ import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.RemindersClient;
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.Objects;
@@ -77,20 +77,20 @@ final class DeployedApplication extends SimApplication {
 
     /** Handles reminders, and tells each with the virtual time at which the node decided to fire it. */
     void handle(ObjLongConsumer<Change> fired) {
-        reminders.handle(Key.REMINDERS, occurrence -> {
+        reminders.handle(EntryName.REMINDERS, occurrence -> {
             Change change = record.withValue(UTF_8.decode(occurrence.payload()).toString());
             change.endsAt = Math.min(change.endsAt, wallMillis());
             fired.accept(change, firedAt);
         });
     }
 
-    private ReplicatedMap<String, String> map(Key key) {
+    private ReplicatedMap<String, String> map(EntryName key) {
         return maps.map(key.space(), MapFormat.TEXT, MapFormat.TEXT);
     }
 
     /** The value of a key, or the payload of a reminder that is still to fire; null if there is none. */
     @Nullable
-    String read(Key key) {
+    String read(EntryName key) {
         if (!key.isReminder()) {
             return mapsReader
                     .map(key.space(), MapFormat.TEXT, MapFormat.TEXT)
@@ -109,7 +109,7 @@ final class DeployedApplication extends SimApplication {
      *
      * @param time the time to live, or until the reminder is due; null for a lasting value or a reminder in ten years
      */
-    Change write(Key key, @Nullable Duration time) {
+    Change write(EntryName key, @Nullable Duration time) {
         Change change = record.ask(key, false, disk);
         String value = String.valueOf(change.value);
         if (key.isReminder()) {
@@ -123,7 +123,7 @@ final class DeployedApplication extends SimApplication {
     }
 
     /** Removes a key, cancels a reminder, or clears a map. */
-    Change remove(Key key) {
+    Change remove(EntryName key) {
         Change change = record.ask(key, true, disk);
         change.lasts = Duration.ZERO;
         return ask(change, () -> {

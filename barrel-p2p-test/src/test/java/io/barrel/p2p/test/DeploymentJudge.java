@@ -3,7 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import io.barrel.p2p.test.Violation.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +31,7 @@ final class DeploymentJudge {
     private final Acknowledgements record;
     private final List<DeployedNode> nodes;
     private final List<Violation> violations = new ArrayList<>();
-    private final Set<Key> cameBack = new HashSet<>();
+    private final Set<EntryName> cameBack = new HashSet<>();
     private long disturbedAt;
     private long mendedAt = -Deployment.SWEEP_MILLIS;
     private int fired;
@@ -109,7 +109,9 @@ final class DeploymentJudge {
         List<DeployedNode> ready = peers.stream()
                 .filter(peer -> peer.application().isSynchronized() || (peer.ready && !peer.woken))
                 .toList();
-        List<DeployedNode> sources = ready.isEmpty() ? peers : ready;
+        // Just after nodes were apart, one that is about to be synchronized may be so by itself.
+        boolean mended = cluster.now() - mendedAt < Deployment.SWEEP_MILLIS;
+        List<DeployedNode> sources = ready.isEmpty() || mended ? peers : ready;
         node.expected = new HashSet<>();
         for (Change change : record.changes()) {
             if (change.acknowledged
@@ -196,13 +198,13 @@ final class DeploymentJudge {
         boolean wasDown = node.downSince != 0 && node.downSince < wall() - RETENTION_MILLIS;
         for (ReplicaEntry entry : entries) {
             setAside++;
-            Key key = DiskRecord.key(entry.key().toStringUtf8());
+            EntryName key = DiskRecord.key(entry.key().toStringUtf8());
             if (!record.setAside(node.disk, key) || !wasDown) {
                 String why = wasDown ? ", which no other node ever had" : " without a long downtime";
                 violations.add(new Violation(Kind.SET_ASIDE, node + " set " + key + " aside" + why));
             }
             node.expected = node.expected.stream()
-                    .filter(change -> !change.key.equals(key) || record.isBinding(change))
+                    .filter(change -> !change.key.equals(key))
                     .collect(Collectors.toSet());
         }
     }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -12,7 +12,8 @@ final class DeploymentRequests {
     /** The only map that is cleared, so that a {@code clear} hides no loss in the other. */
     private static final String CLEARED = "sessions";
 
-    private static final List<String> SPACES = List.of("settings", "settings", CLEARED, Key.REMINDERS, Key.REMINDERS);
+    private static final List<String> SPACES =
+            List.of("settings", "settings", CLEARED, EntryName.REMINDERS, EntryName.REMINDERS);
 
     private final Deployment deployment;
     private final SplittableRandom random;
@@ -40,7 +41,7 @@ final class DeploymentRequests {
 
     /** More lasting entries than one message carries. */
     void many(DeployedNode node) {
-        String space = random.nextInt(4) == 0 ? Key.REMINDERS : SPACES.get(0);
+        String space = random.nextInt(4) == 0 ? EntryName.REMINDERS : SPACES.get(0);
         int count = random.nextInt(600, 1_600);
         deployment.tell(count + " entries of " + space + " on " + node);
         Change last = node.application().write(newKey(space), null);
@@ -60,14 +61,15 @@ final class DeploymentRequests {
     }
 
     /** Reminders that are due within seconds. */
-    List<Key> dueSoon(DeployedNode node) {
+    List<EntryName> dueSoon(DeployedNode node) {
         return random.ints(6, 2_000, 12_000)
-                .mapToObj(millis -> node.application().write(newKey(Key.REMINDERS), Duration.ofMillis(millis)).key)
+                .mapToObj(
+                        millis -> node.application().write(newKey(EntryName.REMINDERS), Duration.ofMillis(millis)).key)
                 .toList();
     }
 
     void clear(DeployedNode node) {
-        tell(node.application().remove(new Key(CLEARED, "")));
+        tell(node.application().remove(new EntryName(CLEARED, "")));
         deployment.pass(1);
     }
 
@@ -82,13 +84,13 @@ final class DeploymentRequests {
                 + change.origin.node);
     }
 
-    private Key newKey(String space) {
-        return new Key(space, "k" + deployment.record().keys().size());
+    private EntryName newKey(String space) {
+        return new EntryName(space, "k" + deployment.record().keys().size());
     }
 
     /** Users mostly remove what they see. */
-    private Key keyKnownTo(DeployedApplication application) {
-        Key key = oldKey();
+    private EntryName keyKnownTo(DeployedApplication application) {
+        EntryName key = oldKey();
         for (int i = 0; i < 3 && application.read(key) == null; i++) {
             key = oldKey();
         }
@@ -96,8 +98,8 @@ final class DeploymentRequests {
     }
 
     /** One of the latest keys, or any. */
-    private Key oldKey() {
-        List<Key> keys = deployment.record().keys();
+    private EntryName oldKey() {
+        List<EntryName> keys = deployment.record().keys();
         if (keys.isEmpty()) {
             return newKey(any(SPACES));
         }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -292,7 +292,7 @@ final class DeploymentScenario {
 
     /** While a node is paused, reminders become due, and some are cancelled. */
     private void pause(DeployedNode node) {
-        List<Key> reminders = requests.dueSoon(node);
+        List<EntryName> reminders = requests.dueSoon(node);
         deployment.pass(random.nextInt(1_500));
         deployment.pause(node);
         for (DeployedNode other : deployment.nodes(DeployedNode::serves)) {

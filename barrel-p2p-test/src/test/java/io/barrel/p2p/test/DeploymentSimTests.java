@@ -2,7 +2,7 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,7 +28,7 @@ class DeploymentSimTests {
 
     private void write(DeployedNode node, String space, String prefix, int count) {
         List<Change> writes = IntStream.range(0, count)
-                .mapToObj(i -> node.application().write(new Key(space, prefix + i), null))
+                .mapToObj(i -> node.application().write(new EntryName(space, prefix + i), null))
                 .toList();
         deployment.pass(2_000);
         assertThat(writes).allMatch(write -> write.acknowledged);
@@ -42,8 +42,8 @@ class DeploymentSimTests {
     }
 
     private void removeAndWaitThreeHours(DeployedNode node) {
-        node.application().remove(new Key(MAP, "k0"));
-        node.application().remove(new Key(Key.REMINDERS, "k0"));
+        node.application().remove(new EntryName(MAP, "k0"));
+        node.application().remove(new EntryName(EntryName.REMINDERS, "k0"));
         deployment.pass(1_000);
         deployment.jump(Duration.ofHours(3));
         deployment.pass(Deployment.SWEEP_MILLIS);
@@ -68,9 +68,9 @@ class DeploymentSimTests {
         List<DeployedNode> foreign = start(1, 2);
         List<DeployedNode> production = start(0, 2);
         write(foreign.get(0), MAP, "k", 1);
-        write(foreign.get(0), Key.REMINDERS, "k", 1);
+        write(foreign.get(0), EntryName.REMINDERS, "k", 1);
         write(production.get(0), MAP, "kept", 100);
-        write(production.get(0), Key.REMINDERS, "kept", 20);
+        write(production.get(0), EntryName.REMINDERS, "kept", 20);
         deployment.pass(Deployment.SWEEP_MILLIS);
         restartTogether(production);
         removeAndWaitThreeHours(foreign.get(0));
@@ -88,10 +88,11 @@ class DeploymentSimTests {
         List<DeployedNode> nodes = start(0, 3);
         deployment.isolate(List.of(nodes.get(2)));
         deployment.pass(10_000);
-        write(nodes.get(0), Key.REMINDERS, "kept", 20);
+        write(nodes.get(0), EntryName.REMINDERS, "kept", 20);
         deployment.pass(Deployment.SWEEP_MILLIS);
         deployment.isolate(List.of(nodes.get(1)));
-        Change ordinary = nodes.get(2).application().write(new Key(Key.REMINDERS, "ordinary"), Duration.ofSeconds(5));
+        Change ordinary =
+                nodes.get(2).application().write(new EntryName(EntryName.REMINDERS, "ordinary"), Duration.ofSeconds(5));
         deployment.pass(30_000);
         assertThat(ordinary.endsAt).as("when it fired").isNotEqualTo(Change.NEVER);
         deployment.jump(Duration.ofMinutes(30));
@@ -114,7 +115,7 @@ class DeploymentSimTests {
         deployment.destroy(nodes.get(1));
 
         assertThat(deployment.finish()).isEmpty();
-        assertThat(nodes.get(0).application().read(new Key(MAP, "k0"))).isNotNull();
+        assertThat(nodes.get(0).application().read(new EntryName(MAP, "k0"))).isNotNull();
     }
 
     /** The seed decides which contact the new node dials first. */

@@ -4,7 +4,7 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
-import io.barrel.p2p.test.Change.Key;
+import io.barrel.p2p.test.Change.EntryName;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -15,21 +15,21 @@ import java.util.Map;
 final class DiskRecord {
 
     final int node;
-    private final Map<Key, Long> latest = new HashMap<>();
-    private final Map<Key, Long> deleted = new HashMap<>();
+    private final Map<EntryName, Long> latest = new HashMap<>();
+    private final Map<EntryName, Long> deleted = new HashMap<>();
 
     DiskRecord(int node) {
         this.node = node;
     }
 
     /** The key of a map's or a reminder's entry is the map or topic, the character 0 and the name. */
-    static Key key(String ofEntry) {
+    static EntryName key(String ofEntry) {
         int end = ofEntry.indexOf(0);
-        return new Key(ofEntry.substring(0, Math.max(0, end)), ofEntry.substring(end + 1));
+        return new EntryName(ofEntry.substring(0, Math.max(0, end)), ofEntry.substring(end + 1));
     }
 
     void written(NodeOutput.Keep change) {
-        Key key = key(change.key().toStringUtf8());
+        EntryName key = key(change.key().toStringUtf8());
         ReplicaEntry entry = change.entry();
         if (entry == null) {
             deleted.put(key, latest.getOrDefault(key, 0L));
@@ -38,7 +38,7 @@ final class DiskRecord {
         }
     }
 
-    void got(Key key, long madeAt) {
+    void got(EntryName key, long madeAt) {
         latest.merge(key, madeAt, Math::max);
     }
 
@@ -47,17 +47,17 @@ final class DiskRecord {
         return had(change.key, change.madeAt);
     }
 
-    boolean had(Key key, long madeAt) {
+    boolean had(EntryName key, long madeAt) {
         return latest.getOrDefault(key, 0L) >= madeAt || latest.getOrDefault(key.all(), 0L) >= madeAt;
     }
 
     /** The node has set the entry of a key aside. Returns the time of its change. */
-    long setAside(Key key) {
+    long setAside(EntryName key) {
         Long madeAt = latest.remove(key);
         return madeAt == null ? 0 : madeAt;
     }
 
-    boolean knows(Key key) {
+    boolean knows(EntryName key) {
         return latest.containsKey(key);
     }
 

@@ -149,11 +149,6 @@ public final class ReminderWatch implements SimProtocols.Listener {
         return unattended;
     }
 
-    /** How many reminders a node has on disk, with those that are over and not forgotten yet. */
-    public long kept(int node) {
-        return cluster.protocols().disk(node).entries();
-    }
-
     @Override
     public void event(int node, NodeEvent event) {
         if (event instanceof RemindersUnattended) {

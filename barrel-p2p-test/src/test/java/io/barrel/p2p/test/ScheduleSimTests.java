@@ -217,9 +217,10 @@ class ScheduleSimTests {
         for (int i = 0; i < 3; i++) {
             int before = watch.runs().size();
             while (watch.runs().size() == before) {
-                cluster.settle(Duration.ofMillis(100));
+                cluster.settle(Duration.ofMillis(10));
             }
-            cluster.crash(node(watch.lastRun().node));
+            // Near the end of the run, so that the others have heard of its beginning.
+            cluster.settle(Duration.ofMillis(180)).crash(node(watch.lastRun().node));
         }
         cluster.settle(Duration.ofMinutes(10));
         assertThat(watch.runs()).hasSize(3);

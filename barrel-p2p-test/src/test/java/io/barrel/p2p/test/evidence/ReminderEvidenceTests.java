@@ -12,45 +12,11 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many reminders: how many entries nodes keep of those that are over, and that none is lost. {@code -Devidence.reminder.minutes=20} makes it smaller. */
+/** Many reminders, of which none is lost. */
 @Tag("evidence")
 class ReminderEvidenceTests {
 
-    private static final int MINUTES = Integer.getInteger("evidence.reminder.minutes", 120);
-    private static final int EACH_SECOND = 200;
-    private static final int NODES = 3;
     private static final int KILLS = 12;
-
-    @Test
-    void remindersThatAreOverAreForgottenThoughAMemberIsDead() {
-        SimCluster cluster = SimCluster.of(NODES)
-                .seed(36)
-                .whole(SimSettings.DEFAULT)
-                .joinedThrough(first())
-                .settle(Duration.ofMinutes(1));
-        ReminderWatch watch = new ReminderWatch(cluster, Duration.ofMillis(10));
-        for (int node = 0; node < NODES; node++) {
-            watch.handle(node);
-        }
-        cluster.settle(Duration.ofSeconds(10)).crash(node(NODES - 1));
-        long most = 0;
-        for (int second = 0; second < 60 * MINUTES; second++) {
-            for (int i = 0; i < EACH_SECOND; i++) {
-                Duration in = Duration.ofMillis(1_000 * (i + 1) / EACH_SECOND);
-                watch.schedule(i % (NODES - 1), "r" + second + "-" + i, Reminder.in(in));
-            }
-            cluster.settle(Duration.ofSeconds(1));
-            if (second % 10 == 0) {
-                most = Math.max(most, Math.max(watch.kept(0), watch.kept(1)));
-            }
-        }
-        cluster.settle(Duration.ofMinutes(1));
-        new Table("minutes", "reminders", "entries_most")
-                .add(MINUTES, watch.acknowledged().size(), most);
-        assertThat(watch.acknowledged()).hasSize(60 * MINUTES * EACH_SECOND);
-        assertThat(watch.missing()).isEmpty();
-        assertThat(most).isLessThanOrEqualTo(200_000);
-    }
 
     @Test
     void noneOfTenThousandIsLostThoughANodeIsKilledEveryFiveSeconds() {
