@@ -71,11 +71,6 @@ final class SimDisk {
         }
     }
 
-    /** How many entries were written and not deleted. */
-    long entries() {
-        return store.entries();
-    }
-
     /** The entries that the node has set aside, in all its incarnations. */
     List<ReplicaEntry> setAside() {
         return setAside;
