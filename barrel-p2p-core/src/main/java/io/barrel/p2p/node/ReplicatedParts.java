@@ -24,6 +24,7 @@ import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.replica.SyncOutput;
 import io.barrel.p2p.replica.SyncPorts;
+import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.revocation.RevocationReplica;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.RosterReplica;
@@ -60,6 +61,8 @@ final class ReplicatedParts {
     private final LongSupplier clock;
     private final List<DurablePart> durable = new ArrayList<>();
     private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
+    private final BooleanSupplier hasNeighbours;
+    private final BooleanSupplier hasPeers;
     private boolean refusesWrites;
     private @Nullable Command unanswered;
 
@@ -96,6 +99,9 @@ final class ReplicatedParts {
         this.links = ports.links();
         this.clock = clock;
         this.self = settings.self().node();
+        this.hasNeighbours = hasNeighbours;
+        this.hasPeers =
+                () -> roster.view().count(MemberStatus.ALIVE) + roster.view().count(MemberStatus.SUSPECT) > 1;
         if (settings.withRoster()) {
             add(new RevocationReplica(
                     ports.revocations(), settings.replica(), ports.random(), to(RevocationReplica.NAME)));
@@ -117,9 +123,7 @@ final class ReplicatedParts {
                     SyncPorts.MAX_TOMBSTONES,
                     claim.arrivalTimeout().toMillis(),
                     hasNeighbours,
-                    () -> roster.view().count(MemberStatus.ALIVE)
-                                    + roster.view().count(MemberStatus.SUSPECT)
-                            > 1);
+                    hasPeers);
             add(new ServiceReplica(settings.replica(), of, to(ServiceReplica.NAME)));
             ClaimReplica claims =
                     new ClaimReplica(claim, settings.replica(), of, new LeaderEvents(), to(ClaimReplica.NAME));
@@ -297,11 +301,24 @@ final class ReplicatedParts {
         }
     }
 
+    /**
+     * Whether this is a durable part of a lone node. A broadcast would only keep its values a second time, in the cache
+     * of the gossip: a node that joins later gets them by anti-entropy.
+     */
+    private boolean isOnlyCopy(String name) {
+        return !hasNeighbours.getAsBoolean()
+                && parts.get(name) instanceof DurablePart part
+                && part.sync().phase() == SyncView.Phase.SYNCHRONIZED
+                && !hasPeers.getAsBoolean();
+    }
+
     private void carryOut(String name, PartOutput output) {
         if (output instanceof ReplicaOutput.Broadcast broadcast && written != null) {
             written.computeIfAbsent(name, part -> new ArrayList<>()).addAll(broadcast.entries());
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
-            publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
+            if (!isOnlyCopy(name)) {
+                publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
+            }
         } else if (output instanceof ReplicaOutput.SendTo send) {
             outputs.accept(new NodeOutput.Send(
                     send.to(), new NodeMessage.OfReplica(new ReplicaFrame(name, send.message(), 0, send.state()))));

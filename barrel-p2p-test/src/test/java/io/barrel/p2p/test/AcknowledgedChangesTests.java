@@ -300,6 +300,19 @@ class AcknowledgedChangesTests {
     }
 
     @Test
+    void loneNodeKeepsNoSecondCopyOfItsValuesAndStillGivesThemToANewNode() {
+        cluster.stop(two);
+        cluster.advance(Duration.ofMinutes(2));
+
+        done(map(one).put("k", "v".repeat(50_000)));
+
+        assertThat(one.p2p().gossip().status().cachedBytes()).isLessThan(50_000);
+        TestNode added = cluster.add();
+        awaitSynchronized(added);
+        assertThat(map(added).get("k")).hasValue("v".repeat(50_000));
+    }
+
+    @Test
     void waitingForTheSynchronizationFailsWhenTheNodeStops() {
         TestNode added = cluster.add();
         cluster.partition(added);
