@@ -132,7 +132,8 @@ final class FuzzProcess {
                 "--disabled_hooks=" + SANITIZERS,
                 "--reproducer_path=" + found,
                 "-artifact_prefix=" + found + "/",
-                "-timeout=20",
+                // The first input of a target also has its classes instrumented, which are a whole node for some.
+                "-timeout=60",
                 "-seed=" + seed,
                 "-print_final_stats=1",
                 corpus.toString()));
