@@ -34,7 +34,7 @@ final class Arrival {
 
     private boolean arrived;
 
-    /** Whether there is no contact, and this node has never met another. */
+    /** Whether there is nobody to wait for. */
     private boolean alone;
 
     /**
@@ -70,8 +70,8 @@ final class Arrival {
         return linkedSince;
     }
 
-    /** There is no contact, and this node has never met another: there is nobody to wait for. */
-    void nobodyToAsk() {
+    /** There is no contact, and no other node is about to dial this one: there is nobody to wait for. */
+    void alone() {
         alone = true;
     }
 

@@ -266,8 +266,8 @@ public final class ClaimReplica extends OwnedPart {
                 });
             }
         } else if (input instanceof SyncInput.ContactsTried tried) {
-            if (tried.nobodyToAsk() && tried.neverMet()) {
-                arrival.nobodyToAsk();
+            if (tried.nobodyToAsk() && tried.alone()) {
+                arrival.alone();
             }
         } else if (input instanceof PartInput.Woken) {
             wakeAt = Long.MAX_VALUE;

@@ -26,6 +26,7 @@ final class JoinReport {
     private final Supplier<ContactAttempts> attempts;
     private long since;
     private long pause;
+    private boolean peersLeft;
     /** Set while the node has no neighbour and looks for one. */
     private Loop.@Nullable Cancellable next;
 
@@ -40,8 +41,9 @@ final class JoinReport {
         this.attempts = attempts;
     }
 
-    /** Whether the node has no neighbour and looks for one. */
-    void follow(boolean apart) {
+    /** Whether the node has no neighbour and looks for one, and whether its last neighbours have left in order. */
+    void follow(boolean apart, boolean peersLeft) {
+        this.peersLeft = peersLeft;
         if (apart && next == null) {
             since = loop.now();
             pause = FIRST;
@@ -54,7 +56,13 @@ final class JoinReport {
 
     private void tell() {
         ContactAttempts tried = attempts.get();
-        if (!tried.isEmpty()) {
+        if (peersLeft && tried.refused() == 0) {
+            if (pause == FIRST) {
+                log.atInfo()
+                        .addKeyValue("node", self)
+                        .log("{} runs alone since its peers have left, and goes on looking for others", self);
+            }
+        } else if (!tried.isEmpty()) {
             String time = DurationText.of(Duration.ofSeconds((loop.now() - since) / 1_000));
             log.atWarn()
                     .addKeyValue("node", self)

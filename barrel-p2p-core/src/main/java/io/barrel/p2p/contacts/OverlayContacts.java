@@ -79,12 +79,13 @@ public final class OverlayContacts {
      * Follows the state of the node.
      *
      * @param apart whether it has no neighbour and looks for one
+     * @param peersLeft whether its last neighbours have left in order
      * @param active whether a node is an active peer
      * @param views its views, for those whose joins have succeeded
      */
-    public void follow(boolean apart, Predicate<NodeId> active, Supplier<Views> views) {
+    public void follow(boolean apart, boolean peersLeft, Predicate<NodeId> active, Supplier<Views> views) {
         joins.settle(active, views);
-        report.follow(apart);
+        report.follow(apart, peersLeft);
         if (!apart) {
             attempts = TriedContacts.NONE;
         }

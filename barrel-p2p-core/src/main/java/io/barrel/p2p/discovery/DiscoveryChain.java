@@ -4,6 +4,7 @@ import io.barrel.p2p.error.FileProblem;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -97,6 +98,12 @@ public final class DiscoveryChain {
                 .map(Turns::backend)
                 .allMatch(backend -> backend instanceof FileDiscovery
                         || (backend instanceof StaticDiscovery list && !list.hasDnsNames()));
+    }
+
+    /** Whether a discovery directory lies outside this node's data directory, and so is shared with other nodes. */
+    public boolean hasDirectoryOutside(Path dataDir) {
+        return backends.stream()
+                .anyMatch(turns -> turns.backend() instanceof FileDiscovery files && !files.isWithin(dataDir));
     }
 
     private void overflow() {

@@ -69,6 +69,13 @@ public final class FileDiscovery extends GradualDiscovery {
         return "file";
     }
 
+    boolean isWithin(Path parent) {
+        return directory
+                .toAbsolutePath()
+                .normalize()
+                .startsWith(parent.toAbsolutePath().normalize());
+    }
+
     /**
      * The nodes with a file in the directory, those that most likely run first, without this one; none if there is no
      * directory yet.

@@ -146,6 +146,7 @@ public final class NodeEngine
                         store::keep,
                         sync::carryOut,
                         parts.discovery()::isConclusive,
+                        parts.discovery().hasDirectoryOutside(parts.data().path()),
                         parts.broadcasts(),
                         parts.messaging(),
                         parts.revocations(),

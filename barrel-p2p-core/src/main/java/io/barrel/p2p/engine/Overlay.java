@@ -420,8 +420,10 @@ final class Overlay implements TransportListener, LinkTable.Owner {
 
     private void contactsTried(boolean none) {
         boolean nobodyToAsk = none && parts.conclusive().getAsBoolean();
-        feed(new NodeInput.ContactsTried(
-                nobodyToAsk, nobodyToAsk && parts.trust().pins().isEmpty()));
+        // A node without contacts may be the contact of its former peers, which dial it again.
+        boolean alone =
+                nobodyToAsk && (parts.sharedDirectory() || parts.trust().pins().isEmpty());
+        feed(new NodeInput.ContactsTried(nobodyToAsk, alone));
     }
 
     private void fired(NodeTimer timer) {

@@ -102,7 +102,7 @@ final class OverlayDisplay {
     /** Publishes the new state, and then the events. */
     void show() {
         advance();
-        contacts.follow(state.isApart(), state::isActive, this::views);
+        contacts.follow(state.isApart(), state.departed() > 0, state::isActive, this::views);
         publish();
     }
 
@@ -110,9 +110,10 @@ final class OverlayDisplay {
     void tell() {
         if (machine.roster().view().count(MemberStatus.LEFT) != left) {
             // One of them may be a peer whose link ended before it could say that it leaves.
-            advance();
+            show();
+        } else {
+            publish();
         }
-        publish();
     }
 
     private void advance() {

@@ -44,6 +44,7 @@ import java.util.random.RandomGenerator;
  * @param kept takes what is to be on disk of replicated parts; must not block
  * @param sync takes what concerns the synchronization and the hand-over of durable parts; must not block
  * @param conclusive whether the last look-up of contacts came from sources that can tell that there is nobody
+ * @param sharedDirectory whether other nodes announce themselves in a discovery directory of this one
  * @param broadcasts takes broadcasts for the application, in order, without blocking
  * @param messaging the parts of messaging
  * @param revocations the barred names and keys, to which new ones are added
@@ -70,6 +71,7 @@ record OverlayParts(
         Consumer<NodeOutput.Keep> kept,
         Consumer<NodeOutput> sync,
         BooleanSupplier conclusive,
+        boolean sharedDirectory,
         BiConsumer<MessageId, Broadcast> broadcasts,
         MessagingParts messaging,
         RevocationBook revocations,

@@ -102,7 +102,7 @@ public sealed interface NodeInput {
     record KeepAll() implements NodeInput {}
 
     /** All contacts were tried; see {@link SyncInput.ContactsTried}. */
-    record ContactsTried(boolean nobodyToAsk, boolean neverMet) implements NodeInput {}
+    record ContactsTried(boolean nobodyToAsk, boolean alone) implements NodeInput {}
 
     /** An input for one durable part. */
     record OfSync(String part, SyncInput input) implements NodeInput {}

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Imports entries into a part, and notes what became of each. */
+/** Imports entries into a part, and records the outcome of each. */
 public final class ImportCommand implements Command {
 
     private final EntryFormat format;

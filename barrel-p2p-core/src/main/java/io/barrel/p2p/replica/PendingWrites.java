@@ -82,11 +82,11 @@ public final class PendingWrites<K, V> {
     }
 
     /**
-     * Notes a write of the calling thread until its command is answered.
+     * Keeps a write of the calling thread pending until its command is answered.
      *
      * @param key null if all keys are removed
      * @param value null for a removal
-     * @return completes as the answer does, when the write is no longer noted
+     * @return completes as the answer does, when the write is no longer pending
      */
     public <T> CompletableFuture<T> add(String name, @Nullable K key, @Nullable V value, CompletableFuture<T> answer) {
         if (answer.isDone()) {

@@ -12,9 +12,10 @@ public sealed interface SyncInput extends ReplicaInput, PartInput {
      * All contacts were tried, and none led to a node that this one did not know.
      *
      * @param nobodyToAsk whether there was no contact, according to sources that can tell
-     * @param neverMet whether this node has never been linked to another, also before its last start
+     * @param alone whether, besides, no other node is about to dial this one: it has never met one, or its shared
+     *     discovery directory lists none
      */
-    record ContactsTried(boolean nobodyToAsk, boolean neverMet) implements SyncInput {}
+    record ContactsTried(boolean nobodyToAsk, boolean alone) implements SyncInput {}
 
     /** The node leaves the overlay. */
     record Left() implements SyncInput {}

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.AuthenticationFailed;
@@ -162,6 +163,52 @@ class JoiningTests {
         assertThat(lines(Level.INFO))
                 .filteredOn(line -> line.contains("barrel.p2p.contact-nodes"))
                 .hasSize(1);
+    }
+
+    @Test
+    void nodeWhoseOnlyContactHasLeftInOrderDoesNotWarn() {
+        BarrelP2p old = start(node(A, host(1)), host(1));
+        start(node(B, host(2)).contactNodes(List.of(contact(host(1)))), host(2));
+        advance(5);
+
+        old.stop();
+        advance(3_600);
+
+        assertThat(lines(Level.WARN)).isEmpty();
+        assertThat(lines(Level.INFO))
+                .containsOnlyOnce("b@test runs alone since its peers have left, and goes on looking for others");
+    }
+
+    @Test
+    void nodeThatHadPeersLeadsAtOnceIfItsSharedDirectoryListsNobody() {
+        BarrelP2p a = restartAlone(directory.resolve("discovery"));
+
+        advance(3);
+
+        assertThat(a.leaders().isLeader("rollup")).isTrue();
+    }
+
+    @Test
+    void nodeThatHadPeersAndCannotFindThemGivesThemTimeToDialIt() {
+        BarrelP2p a = restartAlone(directory.resolve(A.value()).resolve("discovery"));
+
+        advance(19);
+        assertThat(a.leaders().isLeader("rollup")).isFalse();
+        advance(4);
+        assertThat(a.leaders().isLeader("rollup")).isTrue();
+    }
+
+    /** Starts a candidate again after it and its only peer have stopped. */
+    private BarrelP2p restartAlone(Path discovery) {
+        BarrelP2p a = start(node(A, host(1)).discovery(List.of(new FileDiscovery(discovery))), host(1));
+        BarrelP2p b = start(node(B, host(2)).contactNodes(List.of(contact(host(1)))), host(2));
+        advance(5);
+        assertThat(status(a, B)).isEqualTo(MemberStatus.ALIVE);
+        b.stop();
+        a.stop();
+        a.start();
+        a.leaders().campaign("rollup");
+        return a;
     }
 
     private List<String> lines(Level level) {
