@@ -143,7 +143,8 @@ final class Acknowledgements {
         long madeAt = disk.setAside(key);
         return history(key).stream()
                 .filter(change -> change.madeAt == madeAt && change.origin == disk && change.acknowledged)
-                .allMatch(change -> anyHad(disks, change) || anyHad(destroyed, change));
+                .allMatch(change -> Stream.concat(disks.stream(), destroyed.stream())
+                        .anyMatch(other -> other != disk && other.everHad(change)));
     }
 
     /** Whether a change must have its effect on every node in the end. */

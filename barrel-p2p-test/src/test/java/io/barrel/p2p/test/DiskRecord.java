@@ -17,6 +17,7 @@ final class DiskRecord {
     final int node;
     private final Map<EntryName, Long> latest = new HashMap<>();
     private final Map<EntryName, Long> deleted = new HashMap<>();
+    private final Map<EntryName, Long> setAside = new HashMap<>();
 
     DiskRecord(int node) {
         this.node = node;
@@ -54,7 +55,16 @@ final class DiskRecord {
     /** The node has set the entry of a key aside. Returns the time of its change. */
     long setAside(EntryName key) {
         Long madeAt = latest.remove(key);
-        return madeAt == null ? 0 : madeAt;
+        if (madeAt == null) {
+            return 0;
+        }
+        setAside.merge(key, madeAt, Math::max);
+        return madeAt;
+    }
+
+    /** As {@link #had(Change)}, even if it has set the entry aside since. */
+    boolean everHad(Change change) {
+        return had(change) || setAside.getOrDefault(change.key, 0L) >= change.madeAt;
     }
 
     boolean knows(EntryName key) {
