@@ -43,6 +43,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     private final BooleanSupplier usesState;
     /** When the node started that was last reported as up. */
     private volatile @Nullable Instant servingStart;
+    /** When the node started that was last reported as in service after its contacts had failed. */
+    private volatile @Nullable Instant unjoinedStart;
 
     /**
      * Creates an indicator for the given node.
@@ -74,6 +76,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         Status status = status(info, sync, views.active().size());
         if (status.equals(Status.UP)) {
             servingStart = info.startedAt();
+        } else if (status.equals(Status.UNKNOWN) && !info.attempts().reasons().isEmpty()) {
+            unjoinedStart = info.startedAt();
         }
         builder.status(status)
                 .withDetail("state", info.state().word())
@@ -130,7 +134,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         if (!sync.hasBeenSynchronized() && usesState.getAsBoolean()) {
             return sync.state() == SyncState.FULL ? Status.DOWN : Status.OUT_OF_SERVICE;
         }
-        if (info.catchingUp()) {
+        // A node that has served without a cluster stays in service when its first peer arrives.
+        if (info.catchingUp() && !info.startedAt().equals(unjoinedStart)) {
             return Status.OUT_OF_SERVICE;
         }
         Status byPeers = activePeers + info.departedPeers() >= minimumPeers ? Status.UP : Status.OUT_OF_SERVICE;

@@ -98,6 +98,20 @@ class P2pHealthIndicatorTests {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, UP", "false, OUT_OF_SERVICE"})
+    void nodeThatServedWhileItsContactsWereSilentStaysInServiceWhenItIsJoined(boolean tried, String status) {
+        MockNode mock = MockNode.joining(
+                tried ? new JoinAttempts(1, 0, Map.of("a@h at h:1", "nothing answered")) : JoinAttempts.NONE);
+        P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+
+        mock.catchingUp = true;
+        mock.become(NodeState.JOINED);
+
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
     @CsvSource({"JOINING, DOWN", "JOINED, UP", "ALONE, UP"})
     void nodeWhoseFileWasDamagedIsDownUntilItHasTheRestFromOthers(NodeState state, String status) {
         StoreStatus store = new StoreStatus();
