@@ -29,7 +29,6 @@ import io.barrel.p2p.path.PeerPath;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.ReplicatedPart;
-import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
@@ -445,7 +444,7 @@ public final class NodeEngine
             }
         });
         if (!handOverTimeout.isZero()) {
-            ending.step(() -> handOver(handOverTimeout));
+            ending.step(() -> sync.handOver(handOverTimeout, overlay.commands()::finish, runtime));
         }
         ending.step(upkeep::stop);
         ending.step(this::endRequests);
@@ -460,26 +459,6 @@ public final class NodeEngine
         ending.end();
         NodeId self = parts.self().node();
         log.atInfo().addKeyValue("node", self).log("{} stopped", self);
-    }
-
-    private void handOver(Duration timeout) {
-        try {
-            runtime.await(sync.handOver(timeout.toMillis(), overlay.commands()::finish), timeout.plusMillis(GRACE));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            warnOfHandOver(e);
-        } catch (ExecutionException | TimeoutException e) {
-            warnOfHandOver(e);
-        }
-    }
-
-    private void warnOfHandOver(Exception cause) {
-        DurableParts held = DurableParts.of(this);
-        if (held.sum(SyncView::entries) > 0) {
-            log.atWarn()
-                    .addKeyValue("node", parts.self().node())
-                    .log("Stopping before the hand-over of {} has ended ({})", held.counts(), cause.toString());
-        }
     }
 
     private void endRequests() {

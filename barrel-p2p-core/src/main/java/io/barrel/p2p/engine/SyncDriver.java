@@ -13,9 +13,12 @@ import io.barrel.p2p.store.DurableParts;
 import io.barrel.p2p.store.StoreWriter;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class SyncDriver {
 
     private static final int MAX_WAITING = 65_536;
+
+    /** How long after its timeout the loop may take to end a hand-over. */
+    private static final Duration LOOP_GRACE = Duration.ofMillis(500);
 
     private final NodeId self;
     private final Loop loop;
@@ -81,16 +87,24 @@ final class SyncDriver {
     }
 
     /**
-     * Hands the durable parts over. Any thread; the node must have left.
+     * Hands the durable parts over, and blocks until that has ended. Not on the loop; the node must have left.
      *
      * @param before run on the loop first, to carry out the writes that were accepted
      */
-    CompletableFuture<Void> handOver(long timeoutMillis, Runnable before) {
-        return submit(stops, request -> {
+    void handOver(Duration timeout, Runnable before, NodeRuntime runtime) {
+        CompletableFuture<Void> ended = submit(stops, request -> {
             handOver = request;
             before.run();
-            machine.accept(new NodeInput.HandOver(timeoutMillis));
+            machine.accept(new NodeInput.HandOver(timeout.toMillis()));
         });
+        try {
+            runtime.await(ended, timeout.plus(LOOP_GRACE));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            log.abandonedHandOver(e);
+        } catch (ExecutionException | TimeoutException e) {
+            log.abandonedHandOver(e);
+        }
     }
 
     private <T> CompletableFuture<T> submit(Limit of, Consumer<Request<T>> begin) {

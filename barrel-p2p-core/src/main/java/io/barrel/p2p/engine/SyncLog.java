@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Logs what happens to the synchronization and the hand-over of a node. On the loop. */
+/** Logs what happens to the synchronization and the hand-over of a node. On the loop, unless noted. */
 final class SyncLog {
 
     private static final Logger log = LoggerFactory.getLogger(SyncLog.class);
@@ -72,11 +72,13 @@ final class SyncLog {
 
     private void timedOut(String what, SyncNotice.TimedOut timedOut) {
         if (timedOut.offered() == 0) {
-            log.atDebug()
+            log.atLevel(timedOut.entries() == 0 ? Level.DEBUG : Level.WARN)
                     .addKeyValue("node", self)
                     .log(
-                            "No other node has answered for {}: this one relies on its own {}",
+                            "No other node has answered for {}: this one goes on with its own {} entries of {}, which"
+                                    + " lack what other nodes have changed meanwhile",
                             TimeText.of(timedOut.millis()),
+                            timedOut.entries(),
                             what);
             return;
         }
@@ -107,6 +109,16 @@ final class SyncLog {
             case REFUSED -> failed("the members that stay have no room, or cannot write to their disks", counts);
             case UNREACHABLE -> failed("no member that stays could be reached", counts);
             case TIMED_OUT -> failed("time ran out", counts);
+        }
+    }
+
+    /** The thread that stops the node waits no longer. Any thread. */
+    void abandonedHandOver(Exception cause) {
+        DurableParts held = parts.get();
+        if (held.sum(SyncView::entries) > 0) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .log("Stopping before the hand-over of {} has ended ({})", held.counts(), cause.toString());
         }
     }
 

@@ -93,6 +93,16 @@ final class AntiEntropy {
         startOrWait(peer, now);
     }
 
+    /** Ends the comparison if its peer has not answered for that long, and returns whether it did. */
+    boolean abandonIfSilent(long millis, long now) {
+        boolean silent = current != null && now - heardAt >= millis;
+        if (silent) {
+            timedOut++;
+            end(now);
+        }
+        return silent;
+    }
+
     /** Compares with a peer at once, in place of any other comparison, and has it store the result. */
     void handOver(NodeId peer, long now) {
         started++;
@@ -205,15 +215,8 @@ final class AntiEntropy {
 
     /** The timer is not set again for every answer. When it fires, this checks how long ago the last answer was. */
     void timeoutElapsed(long now) {
-        if (current == null) {
-            return;
-        }
-        long silent = now - heardAt;
-        if (silent < ANSWER_MILLIS) {
-            scheduleTimeout(ANSWER_MILLIS - silent);
-        } else {
-            timedOut++;
-            end(now);
+        if (current != null && !abandonIfSilent(ANSWER_MILLIS, now)) {
+            scheduleTimeout(heardAt + ANSWER_MILLIS - now);
         }
     }
 

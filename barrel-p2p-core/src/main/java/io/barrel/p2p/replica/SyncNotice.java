@@ -11,9 +11,10 @@ public sealed interface SyncNotice {
     /**
      * It relies on its own copy, because nothing came of its contacts or neighbours for that long.
      *
+     * @param entries how many entries it has, without removals
      * @param offered how many entries a synchronized peer had that is gone before they were copied; 0 if there was none
      */
-    record TimedOut(long millis, int offered) implements SyncNotice {}
+    record TimedOut(long millis, int entries, int offered) implements SyncNotice {}
 
     /**
      * It has met a copy of another lineage, and both are more than an hour old.

@@ -29,6 +29,12 @@ final class Synchronizer implements SyncListener {
     /** Contacts are tried again after this time, if that has led to neither a neighbour nor a result. */
     private static final long CONTACTS_MILLIS = 4_000;
 
+    /**
+     * How long a copy that is not synchronized waits for an answer before it compares again: a request is lost when its
+     * link is replaced, as after a pause. It doubles each time, so that a slow peer gets its time in the end.
+     */
+    private static final long FIRST_PATIENCE_MILLIS = 1_000;
+
     private final DurableStore store;
     private final History history;
     private final Lineages lineages;
@@ -69,6 +75,7 @@ final class Synchronizer implements SyncListener {
     private long tryContactsAt;
     private long contactsTriedAt;
     private long wokenAt;
+    private long patience = FIRST_PATIENCE_MILLIS;
 
     /** The period of the timer; 0 if it is not set. */
     private long period;
@@ -124,6 +131,7 @@ final class Synchronizer implements SyncListener {
     private void startOver() {
         epoch++;
         progressAt = now;
+        patience = FIRST_PATIENCE_MILLIS;
         neighbours.doubt();
     }
 
@@ -193,10 +201,13 @@ final class Synchronizer implements SyncListener {
         if (complete && neighbours.isEmpty() && !paused && !ports.hasPeers().getAsBoolean()) {
             becomeSynchronized();
         } else if (!neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
-            SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, offered);
+            SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, store.counted(), offered);
             becomeSynchronized();
             outputs.accept(new SyncOutput.Report(timedOut));
         } else {
+            if (antiEntropy.abandonIfSilent(patience, now)) {
+                patience *= 2;
+            }
             neighbours.names().forEach(neighbour -> antiEntropy.startOrWait(neighbour, now));
             if (!complete && !contactsTried && hasAskedAll() && now >= tryContactsAt) {
                 tryContactsAt = now + CONTACTS_MILLIS;
@@ -267,7 +278,7 @@ final class Synchronizer implements SyncListener {
     private void publish() {
         boolean isSynchronized = isSynchronized();
         view.entries = store.tree.size();
-        view.expectedEntries = isSynchronized ? 0 : neighbours.mostEntries();
+        view.expectedEntries = isSynchronized ? 0 : Math.max(offered, neighbours.mostEntries());
         view.tombstones = store.tombstones();
         view.horizon = history.horizon();
         view.setAside = lineages.setAside();

@@ -47,6 +47,13 @@ final class Net {
     int maxTombstones = SyncPorts.MAX_TOMBSTONES;
     LwwRules rules = LwwRules.NONE;
     double loss;
+
+    /** How long a message of anti-entropy travels, in milliseconds. */
+    long latency = 1;
+
+    /** Whether such messages are lost, as on a link that is about to be replaced. */
+    boolean linksDead;
+
     long bytes;
     long now;
 
@@ -177,8 +184,8 @@ final class Net {
             bytes += encoded.remaining();
             messages.add(send.message());
             Node to = nodes.get(send.to());
-            if (to != null) {
-                later(now + 1, () -> {
+            if (to != null && !linksDead) {
+                later(now + latency, () -> {
                     ReplicaFrame frame = ReplicaCodec.decode(encoded).orElseThrow();
                     to.handle(new ReplicaInput.Received(id, frame.message(), to.released ? null : frame.state()));
                 });

@@ -121,6 +121,7 @@ class SynchronizationTests {
         net.link(joiner, founder);
         net.run(Duration.ofMillis(6));
         net.stop(founder);
+        assertThat(joiner.replica.sync().expectedEntries()).isEqualTo(5_000);
         net.run(Duration.ofSeconds(21));
 
         assertThat(joiner.replica.size()).isLessThan(5_000);
@@ -170,6 +171,39 @@ class SynchronizationTests {
         other.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Synchronize()));
         entriesWhenSynchronized(other);
         assertThat(other.get("k0")).isEqualTo("nothing");
+    }
+
+    /** The node wakes before it notices that its links are dead, and its neighbours stay the same. */
+    @Test
+    void requestThatIsLostAfterAPauseIsRepeatedSoon() {
+        Node founder = founder(1);
+        Node other = net.start("other", Map.of());
+        net.run(MOMENT);
+        founder.map.writeTombstone(bytes("k0"), net.now);
+        net.linksDead = true;
+        other.skew = Duration.ofSeconds(30).toMillis();
+        other.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Synchronize()));
+        net.run(MOMENT);
+        assertThat(other.isSynchronized()).isFalse();
+
+        net.linksDead = false;
+        net.run(Duration.ofMillis(1_500));
+
+        assertThat(other.isSynchronized()).isTrue();
+        assertThat(other.get("k0")).isEqualTo("nothing");
+    }
+
+    @Test
+    void joinerGivesASlowPeerMoreTimeWithEachAttempt() {
+        Node founder = founder(100);
+        net.latency = 3_000;
+        Node joiner = empty("joiner");
+        net.link(joiner, founder);
+        net.run(Duration.ofMinutes(2));
+
+        assertThat(joiner.isSynchronized()).isTrue();
+        assertThat(joiner.replica.size()).isEqualTo(100);
+        assertThat(notices(joiner)).doesNotHaveAnyElementsOfTypes(SyncNotice.TimedOut.class);
     }
 
     private Receipt handOver(Node from, Node to) {

@@ -282,21 +282,43 @@ class AcknowledgedChangesTests {
         cluster.pause(two);
         Duration before = cluster.now();
 
+        assertThat(warningsOf(() -> one.p2p().stop(Duration.ofSeconds(2))))
+                .anyMatch(line -> line.contains("without a hand-over") && line.contains("7 keys of maps"));
+        assertThat(cluster.now().minus(before)).isLessThan(Duration.ofSeconds(4));
+    }
+
+    @Test
+    void nodeThatWakesAndFindsNobodyWarnsThatItsEntriesMayBeOutdated() {
+        fill(one, 7);
+        cluster.advance(MINUTE);
+        cluster.pause(two);
+        cluster.advance(Duration.ofSeconds(30));
+        cluster.crash(one);
+
+        assertThat(warningsOf(() -> {
+                    cluster.resume(two);
+                    cluster.advance(MINUTE);
+                }))
+                .filteredOn(line -> line.startsWith("No other node has answered"))
+                .singleElement()
+                .asString()
+                .contains("its own 7 entries of maps");
+    }
+
+    private static List<String> warningsOf(Runnable action) {
         ListAppender<ILoggingEvent> logged = new ListAppender<>();
         logged.start();
         Logger engine = (Logger) LoggerFactory.getLogger("io.barrel.p2p.engine");
         engine.addAppender(logged);
         try {
-            one.p2p().stop(Duration.ofSeconds(2));
+            action.run();
         } finally {
             engine.detachAppender(logged);
         }
-
-        assertThat(logged.list)
-                .filteredOn(line -> line.getLevel().equals(Level.WARN))
+        return logged.list.stream()
+                .filter(line -> line.getLevel().equals(Level.WARN))
                 .map(ILoggingEvent::getFormattedMessage)
-                .anyMatch(line -> line.contains("without a hand-over") && line.contains("7 keys of maps"));
-        assertThat(cluster.now().minus(before)).isLessThan(Duration.ofSeconds(4));
+                .toList();
     }
 
     @Test

@@ -90,7 +90,7 @@ public final class SyncGate {
                         .log(
                                 "No contact has answered for {} s: runners start without the cluster's maps, reminders and jobs."
                                         + " The application is ready when a peer has sent them, or after"
-                                        + " barrel.p2p.claim.arrival-timeout",
+                                        + " barrel.p2p.claim.arrival-timeout without them",
                                 SILENCE.toSeconds());
                 return;
             } else if (waited.toMillis() % PROGRESS_PERIOD.toMillis() == 0) {
