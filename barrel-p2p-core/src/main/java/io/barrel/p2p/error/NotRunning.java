@@ -68,6 +68,6 @@ public final class NotRunning {
         warn(
                 what,
                 "this node is not synchronized yet, so other nodes may have it. Do that later: in a Spring application in"
-                        + " an ApplicationRunner, elsewhere after BarrelP2p.synchronization().whenSynchronized()");
+                        + " a listener of ApplicationReadyEvent, elsewhere after BarrelP2p.synchronization().whenSynchronized()");
     }
 }

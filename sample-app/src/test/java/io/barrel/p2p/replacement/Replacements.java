@@ -22,7 +22,7 @@ class Replacements {
 
     @Test
     void blueGreen() throws Exception {
-        run("blue-green", 3, 3, 3);
+        run("blue-green", 3, 3, 20);
     }
 
     private void run(String name, int replicas, int atOnce, int times) throws Exception {
