@@ -5,6 +5,7 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.OwnedPart;
 import io.barrel.p2p.replica.PartInput;
@@ -266,7 +267,7 @@ public final class ClaimReplica extends OwnedPart {
                 });
             }
         } else if (input instanceof SyncInput.ContactsTried tried) {
-            if (tried.nobodyToAsk() && tried.alone()) {
+            if (tried.result() == ContactsResult.ALONE) {
                 arrival.alone();
             }
         } else if (input instanceof PartInput.Woken) {

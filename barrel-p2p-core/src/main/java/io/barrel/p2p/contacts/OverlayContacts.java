@@ -38,7 +38,7 @@ public final class OverlayContacts {
     private final HyParView membership;
     private final Roster roster;
     private final Consumer<MembershipInput> feed;
-    private final Consumer<Boolean> exhausted;
+    private final Exhausted exhausted;
     private final JoinReport report;
     private int known = -1;
     /** The results of the contacts that are being tried now, and of those tried before. */
@@ -47,13 +47,26 @@ public final class OverlayContacts {
     private ContactAttempts last = current;
     private volatile TriedContacts attempts = TriedContacts.NONE;
 
+    /** Takes the result of a search that has found nobody. */
+    @FunctionalInterface
+    public interface Exhausted {
+
+        /**
+         * All contacts were tried.
+         *
+         * @param none whether there was none at all
+         * @param refused whether one has refused this node, or was refused by it
+         */
+        void tried(boolean none, boolean refused);
+    }
+
     /**
      * Looks for no contact yet.
      *
      * @param source where contacts come from
      * @param membership only read here
      * @param feed passes inputs to membership, on the loop
-     * @param exhausted is told when all contacts were tried in vain, and whether there was none at all
+     * @param exhausted is told when all contacts were tried in vain
      */
     public OverlayContacts(
             NodeId self,
@@ -63,7 +76,7 @@ public final class OverlayContacts {
             HyParView membership,
             Roster roster,
             Consumer<MembershipInput> feed,
-            Consumer<Boolean> exhausted) {
+            Exhausted exhausted) {
         this.exhausted = exhausted;
         this.self = self;
         this.source = source;
@@ -151,7 +164,7 @@ public final class OverlayContacts {
                 known = tried.known();
                 tried(tried);
                 feed.accept(new MembershipInput.NoContact());
-                exhausted.accept(tried.isEmpty());
+                exhausted.tried(tried.isEmpty(), tried.refused() > 0);
             }
         });
     }
@@ -187,7 +200,7 @@ public final class OverlayContacts {
                 log.atDebug()
                         .addKeyValue("node", self)
                         .log("No contact that was not met before, of {} to try", attempts.known());
-                exhausted.accept(false);
+                exhausted.tried(false, attempts.refused() > 0);
             }
         });
     }

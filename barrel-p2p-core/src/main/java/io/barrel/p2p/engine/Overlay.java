@@ -28,6 +28,7 @@ import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.node.NodeTimer;
+import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.roster.Roster;
@@ -418,12 +419,8 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         }
     }
 
-    private void contactsTried(boolean none) {
-        boolean nobodyToAsk = none && parts.conclusive().getAsBoolean();
-        // A node without contacts may be the contact of its former peers, which dial it again.
-        boolean alone =
-                nobodyToAsk && (parts.sharedDirectory() || parts.trust().pins().isEmpty());
-        feed(new NodeInput.ContactsTried(nobodyToAsk, alone));
+    private void contactsTried(boolean none, boolean refused) {
+        feed(new NodeInput.ContactsTried(refused ? ContactsResult.REFUSED : parts.unanswered(none)));
     }
 
     private void fired(NodeTimer timer) {

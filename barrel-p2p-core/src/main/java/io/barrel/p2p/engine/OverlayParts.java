@@ -10,6 +10,7 @@ import io.barrel.p2p.metrics.NodeStatistics;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.node.NodePorts;
 import io.barrel.p2p.node.NodeSettings;
+import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.revocation.RevocationBook;
 import io.barrel.p2p.security.TrustStore;
@@ -92,5 +93,13 @@ record OverlayParts(
                 random,
                 secretRandom,
                 messaging.memory());
+    }
+
+    /** What follows if no contact has answered; {@code none} if there was none to try. */
+    ContactsResult unanswered(boolean none) {
+        if (!none || !conclusive.getAsBoolean()) {
+            return ContactsResult.UNANSWERED;
+        }
+        return sharedDirectory || trust.pins().isEmpty() ? ContactsResult.ALONE : ContactsResult.NO_CONTACT;
     }
 }

@@ -3,6 +3,7 @@ package io.barrel.p2p.node;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.wire.NodeId;
@@ -102,7 +103,7 @@ public sealed interface NodeInput {
     record KeepAll() implements NodeInput {}
 
     /** All contacts were tried; see {@link SyncInput.ContactsTried}. */
-    record ContactsTried(boolean nobodyToAsk, boolean alone) implements NodeInput {}
+    record ContactsTried(ContactsResult result) implements NodeInput {}
 
     /** An input for one durable part. */
     record OfSync(String part, SyncInput input) implements NodeInput {}

@@ -167,7 +167,7 @@ final class ReplicatedParts {
 
     /** Tells the parts that wait for other nodes at the start. */
     void contactsTried(NodeInput.ContactsTried tried, long now) {
-        SyncInput input = new SyncInput.ContactsTried(tried.nobodyToAsk(), tried.alone());
+        SyncInput input = new SyncInput.ContactsTried(tried.result());
         sync(input, now);
         tell(ClaimReplica.NAME, input, now);
     }

@@ -8,14 +8,8 @@ public sealed interface SyncInput extends ReplicaInput, PartInput {
     /** The node has read its disk, and looks for its cluster from now on. */
     record Started() implements SyncInput {}
 
-    /**
-     * All contacts were tried, and none led to a node that this one did not know.
-     *
-     * @param nobodyToAsk whether there was no contact, according to sources that can tell
-     * @param alone whether, besides, no other node is about to dial this one: it has never met one, or its shared
-     *     discovery directory lists none
-     */
-    record ContactsTried(boolean nobodyToAsk, boolean alone) implements SyncInput {}
+    /** All contacts were tried, and none led to a node that this one did not know. */
+    record ContactsTried(ContactsResult result) implements SyncInput {}
 
     /** The node leaves the overlay. */
     record Left() implements SyncInput {}

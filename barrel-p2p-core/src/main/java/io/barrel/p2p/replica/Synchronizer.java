@@ -59,6 +59,9 @@ final class Synchronizer implements SyncListener {
     /** Whether it has refused entries for want of room, and has had none since. */
     private boolean full;
 
+    /** Whether its contacts refuse this node before its first synchronization: then no timeout applies. */
+    private boolean refused;
+
     private boolean contactsTried;
     private long overflows;
 
@@ -139,6 +142,7 @@ final class Synchronizer implements SyncListener {
         boolean first = neighbours.isEmpty();
         neighbours.add(peer);
         left = false;
+        refused = false;
         neighbourAt = now;
         tryContactsAt = now;
         if (first) {
@@ -162,11 +166,7 @@ final class Synchronizer implements SyncListener {
                 history.started();
             }
         } else if (input instanceof SyncInput.ContactsTried tried) {
-            contactsTriedAt = contactsTried ? contactsTriedAt : now;
-            contactsTried = true;
-            if (tried.nobodyToAsk() && !complete && !full && !left && !hasNeighbours()) {
-                becomeSynchronized();
-            }
+            contactsTried(tried.result());
         } else if (input instanceof SyncInput.Left) {
             left = true;
             history.save();
@@ -180,6 +180,16 @@ final class Synchronizer implements SyncListener {
                     state(true)));
         } else {
             throw new UnhandledCaseException(input);
+        }
+    }
+
+    private void contactsTried(ContactsResult result) {
+        contactsTriedAt = contactsTried ? contactsTriedAt : now;
+        contactsTried = true;
+        boolean waitsAlone = !complete && !full && !left && !hasNeighbours();
+        refused = waitsAlone && result == ContactsResult.REFUSED;
+        if (waitsAlone && (result == ContactsResult.ALONE || result == ContactsResult.NO_CONTACT)) {
+            becomeSynchronized();
         }
     }
 
@@ -198,7 +208,12 @@ final class Synchronizer implements SyncListener {
         if (isSynchronized() || full || left) {
             return;
         }
-        if (complete && neighbours.isEmpty() && !paused && !ports.hasPeers().getAsBoolean()) {
+        if (refused) {
+            progressAt = now;
+        } else if (complete
+                && neighbours.isEmpty()
+                && !paused
+                && !ports.hasPeers().getAsBoolean()) {
             becomeSynchronized();
         } else if (!neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, store.counted(), offered);
@@ -223,6 +238,7 @@ final class Synchronizer implements SyncListener {
 
     private void becomeSynchronized() {
         complete = true;
+        refused = false;
         behind = false;
         paused = false;
         stalled = false;

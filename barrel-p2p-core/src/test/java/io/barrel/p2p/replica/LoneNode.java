@@ -22,7 +22,7 @@ public final class LoneNode {
     /** Starts a part, which is synchronized at once. */
     public static <P extends DurablePart> P started(P part) {
         part.handle(new SyncInput.Started(), 0);
-        part.handle(new SyncInput.ContactsTried(true, true), 0);
+        part.handle(new SyncInput.ContactsTried(ContactsResult.ALONE), 0);
         return part;
     }
 }

@@ -164,7 +164,7 @@ final class Net {
             } else if (output instanceof ReplicaOutput.Cancel cancel) {
                 timers.remove(cancel.timer());
             } else if (output instanceof SyncOutput.TryContacts) {
-                later(now + 1, () -> handle(new SyncInput.ContactsTried(false, false)));
+                later(now + 1, () -> handle(new SyncInput.ContactsTried(ContactsResult.UNANSWERED)));
             } else if (output instanceof SyncOutput.AwaitDisk request) {
                 later(now + 1, () -> handle(new SyncInput.DiskAnswered(request, true)));
             } else if (output instanceof SyncOutput.SetAside aside) {

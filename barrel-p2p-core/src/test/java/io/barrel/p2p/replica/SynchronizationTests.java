@@ -27,7 +27,7 @@ class SynchronizationTests {
     /** A synchronized node with that many keys, which has told nobody of them. */
     private Node founder(int keys) {
         Node founder = empty("founder");
-        founder.handle(new SyncInput.ContactsTried(true, true));
+        founder.handle(new SyncInput.ContactsTried(ContactsResult.ALONE));
         net.loss = 1;
         IntStream.range(0, keys).forEach(key -> founder.put("k" + key, "v"));
         return founder;
@@ -56,7 +56,7 @@ class SynchronizationTests {
     @Test
     void silentContactsProveNothingUntilTheTimeout() {
         Node node = empty("a");
-        node.handle(new SyncInput.ContactsTried(false, true));
+        node.handle(new SyncInput.ContactsTried(ContactsResult.UNANSWERED));
         net.run(Duration.ofSeconds(19));
         assertThat(node.replica.sync().phase()).isEqualTo(Phase.WAITING);
 
@@ -95,7 +95,7 @@ class SynchronizationTests {
     void emptyNodesThatHaveFoundEachOtherTryTheirOtherContactsFirst() {
         Node a = empty("a");
         Node b = empty("b");
-        a.handle(new SyncInput.ContactsTried(false, true));
+        a.handle(new SyncInput.ContactsTried(ContactsResult.UNANSWERED));
         net.link(a, b);
 
         entriesWhenSynchronized(a);

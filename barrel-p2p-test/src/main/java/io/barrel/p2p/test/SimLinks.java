@@ -5,6 +5,7 @@ import io.barrel.p2p.membership.MembershipInput.Loss;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.node.NodeMessage;
+import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
@@ -137,7 +138,10 @@ final class SimLinks {
                     () -> network.reach(node, () -> {
                         if (node.isUp(incarnation)) {
                             network.input(node, new MembershipInput.NoContact());
-                            network.input(node, new NodeInput.ContactsTried(choice.isEmpty(), false));
+                            network.input(
+                                    node,
+                                    new NodeInput.ContactsTried(
+                                            choice.isEmpty() ? ContactsResult.NO_CONTACT : ContactsResult.UNANSWERED));
                         }
                     }));
             return;
@@ -199,7 +203,7 @@ final class SimLinks {
                 unknown.isEmpty() ? 10 : dialTimeout(),
                 () -> network.reach(node, () -> {
                     if (node.isUp(incarnation)) {
-                        network.input(node, new NodeInput.ContactsTried(false, false));
+                        network.input(node, new NodeInput.ContactsTried(ContactsResult.UNANSWERED));
                     }
                 }));
     }

@@ -180,6 +180,20 @@ class JoiningTests {
     }
 
     @Test
+    void nodeThatIsRefusedIsNotSynchronizedAsLongAsItsContactRuns() {
+        BarrelP2p a = start(node(A, host(1)), host(1));
+        AuthConfig other = AuthConfig.builder().cookie(Cookie.of("mistyped")).build();
+        BarrelP2p b = start(node(B, host(2)).auth(other).contactNodes(List.of(contact(host(1)))), host(2));
+
+        advance(3_600);
+        assertThat(b.synchronization().status().hasBeenSynchronized()).isFalse();
+
+        a.stop();
+        advance(120);
+        assertThat(b.synchronization().status().isSynchronized()).isTrue();
+    }
+
+    @Test
     void nodeThatHadPeersLeadsAtOnceIfItsSharedDirectoryListsNobody() {
         BarrelP2p a = restartAlone(directory.resolve("discovery"));
 

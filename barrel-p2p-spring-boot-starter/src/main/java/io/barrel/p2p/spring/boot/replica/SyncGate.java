@@ -6,6 +6,7 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication.AbandonedRunException;
@@ -77,13 +78,11 @@ public final class SyncGate {
         for (Duration waited = STEP; !step(context); waited = waited.plus(STEP)) {
             SyncStatus status = node.synchronization().status();
             mayGiveUp = mayGiveUp && !hasAnswer(status, waited);
-            if (status.state() == SyncState.FULL) {
+            Optional<String> obstacle = status.problem().or(this::refusal);
+            if (obstacle.isPresent()) {
                 if (waited.compareTo(nextError) > 0) {
                     nextError = waited.plus(ERROR_PERIOD);
-                    log.atError()
-                            .log(
-                                    "The application does not become ready: {}",
-                                    status.problem().orElse("its heap cannot hold the cluster's maps and reminders"));
+                    log.atError().log("The application does not become ready: {}", obstacle.get());
                 }
             } else if (mayGiveUp && waited.compareTo(SILENCE) >= 0 && !isCatchingUp()) {
                 log.atWarn()
@@ -111,6 +110,14 @@ public final class SyncGate {
         return status.state() != SyncState.WAITING
                 || waited.compareTo(SILENCE.multipliedBy(2)) >= 0
                 || node.node().filter(info -> info.state() == NodeState.JOINED).isPresent();
+    }
+
+    private Optional<String> refusal() {
+        return node.node()
+                .map(NodeInfo::attempts)
+                .filter(attempts -> attempts.refused() > 0)
+                .map(attempts -> "This node is refused, so it cannot get the maps, reminders and jobs of its cluster: "
+                        + attempts.reasons());
     }
 
     private boolean isCatchingUp() {

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.MockSynchronization;
@@ -12,6 +13,7 @@ import io.barrel.p2p.store.Synchronization;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -79,6 +81,19 @@ class SyncGateTests {
         run(User.class);
 
         assertThat(steps).contains("runner 15");
+    }
+
+    @Test
+    void contactThatRefusesHasAnsweredAndIsNamed(CapturedOutput output) {
+        mock.attempts = new JoinAttempts(1, 1, Map.of("a@h at h:1", "it has another cookie"));
+        mock.become(NodeState.JOINING);
+        mock.sync.state = SyncState.WAITING;
+        at(45, () -> mock.sync.state = SyncState.SYNCHRONIZED);
+
+        run(User.class);
+
+        assertThat(steps).contains("runner 45");
+        assertThat(output.getAll()).containsOnlyOnce("a@h at h:1=it has another cookie");
     }
 
     @Test
