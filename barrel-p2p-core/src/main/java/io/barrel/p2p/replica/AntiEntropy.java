@@ -62,7 +62,6 @@ final class AntiEntropy {
     AntiEntropy(ReplicaConfig config, Store store, RandomGenerator random, Consumer<ReplicaOutput> outputs) {
         this.periodMillis = config.antiEntropyPeriod().toMillis();
         this.store = store;
-
         this.random = random;
         this.outputs = outputs;
     }

@@ -55,7 +55,6 @@ final class Comparison {
     private int requests;
 
     Comparison(Differing differing, NodeId peer, long session) {
-
         this.differing = differing;
         this.peer = peer;
         this.session = session;

@@ -249,8 +249,7 @@ final class Synchronizer implements SyncListener {
     /** Draws the consequences of an input, and publishes the state. */
     void settle() {
         noteOverflow();
-        // A contact that is known as a member is not dialled, and may have become the neighbour of a neighbour just
-        // now.
+        // A contact that is known as a member is not dialled, and may just have joined a neighbour.
         boolean searched = contactsTried && neighbours.areComparedSince(contactsTriedAt);
         if ((stalled || (!complete && started && !full && searched)) && !left && hasAskedAll()) {
             becomeSynchronized();

@@ -138,7 +138,6 @@ public final class ScheduleReplica implements DurablePart {
     public void handle(PartInput input, long when) {
         now = when;
         keeper.at(when);
-
         reminders.at(when);
         if (input instanceof ReplicaInput of) {
             replica.handle(of, now);

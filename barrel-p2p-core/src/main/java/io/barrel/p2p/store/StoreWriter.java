@@ -240,9 +240,8 @@ public final class StoreWriter {
         } catch (StoreException e) {
             return Result.of(e);
         } catch (RuntimeException | Error e) {
-            // Such as a library that this platform does not have, or a lack of memory. Without a result, nothing would
-            // be
-            // written any more.
+            // Such as a library that this platform does not have, or a lack of memory. Without a result, nothing
+            // would be written any more.
             return Result.of(new StoreException(Reason.FAILED, "Nothing can be written to disk: " + e, e));
         }
     }
