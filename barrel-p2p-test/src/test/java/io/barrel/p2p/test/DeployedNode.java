@@ -44,6 +44,9 @@ final class DeployedNode {
     /** The peers that it could reach when it was paused. Without any, it was in a network partition of its own. */
     List<DeployedNode> peersAtPause = List.of();
 
+    /** Whether all of those were still starting, and had not joined it. */
+    boolean aloneAtPause;
+
     /** Whether its last pause was long, and ended beside a peer that it had before. */
     boolean woken;
 

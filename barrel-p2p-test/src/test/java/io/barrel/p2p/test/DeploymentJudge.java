@@ -94,10 +94,12 @@ final class DeploymentJudge {
 
     /** Whether a node may take a peer for absent: they were apart a moment ago, and it lists no such member. */
     private boolean isStranger(DeployedNode node, DeployedNode peer, Predicate<MemberStatus> status) {
-        return cluster.now() - mendedAt < Deployment.SWEEP_MILLIS
-                && cluster.protocols().members(node.index).stream()
-                        .noneMatch(
-                                member -> member.node().value().equals(peer + "@sim") && status.test(member.status()));
+        return cluster.now() - mendedAt < Deployment.SWEEP_MILLIS && !lists(node, peer, status);
+    }
+
+    private boolean lists(DeployedNode node, DeployedNode peer, Predicate<MemberStatus> status) {
+        return cluster.protocols().members(node.index).stream()
+                .anyMatch(member -> member.node().value().equals(peer + "@sim") && status.test(member.status()));
     }
 
     /** A node that has started can reach what is on its own disk, and what it gets whichever of its peers it asks. */
@@ -151,6 +153,8 @@ final class DeploymentJudge {
         node.peersAtPause = peers(node).stream()
                 .filter(peer -> !isStranger(node, peer, MemberStatus::isPresent))
                 .toList();
+        node.aloneAtPause =
+                node.peersAtPause.stream().noneMatch(peer -> peer.ready || lists(node, peer, MemberStatus::isPresent));
     }
 
     /** After a long pause, a node must not fire the reminders that are over for all peers that it can ask. */
@@ -160,7 +164,7 @@ final class DeploymentJudge {
         node.resumedAt = cluster.now();
         node.woken = cluster.now() - node.pausedAt >= LONG_PAUSE_MILLIS
                 && peers.stream().anyMatch(node.peersAtPause::contains);
-        if (node.woken) {
+        if (node.woken && !node.aloneAtPause) {
             node.over = record.changes().stream()
                     .filter(change -> change.key.isReminder() && change.value != null && isOver(change, peers))
                     .collect(Collectors.toSet());
