@@ -55,7 +55,7 @@ public final class Refusals {
             Refusal.TOO_LARGE.word(),
             "it is too large; shorten barrel.p2p.metadata, or the metadata of the service",
             Refusal.FULL.word(),
-            "that node has no room for more; its log names the limit",
+            "that node has no room for more",
             Refusal.MALFORMED.word(),
             "it cannot be read there; the versions of the two nodes may be too far apart");
 

@@ -78,7 +78,7 @@ public final class NodeEngine
                 StreamPort {
 
     /** How long leaving and each step of stopping may take, in milliseconds. */
-    private static final long GRACE = 500;
+    static final long GRACE = 500;
 
     private static final Logger log = LoggerFactory.getLogger(NodeEngine.class);
 

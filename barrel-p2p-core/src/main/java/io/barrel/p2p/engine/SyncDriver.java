@@ -28,9 +28,6 @@ final class SyncDriver {
 
     private static final int MAX_WAITING = 65_536;
 
-    /** How long after its timeout the loop may take to end a hand-over. */
-    private static final Duration LOOP_GRACE = Duration.ofMillis(500);
-
     private final NodeId self;
     private final Loop loop;
     private final Requests requests;
@@ -98,7 +95,7 @@ final class SyncDriver {
             machine.accept(new NodeInput.HandOver(timeout.toMillis()));
         });
         try {
-            runtime.await(ended, timeout.plus(LOOP_GRACE));
+            runtime.await(ended, timeout.plusMillis(NodeEngine.GRACE));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             log.abandonedHandOver(e);

@@ -112,7 +112,7 @@ final class SyncLog {
         }
     }
 
-    /** The thread that stops the node waits no longer. Any thread. */
+    /** Warns that the wait for the hand-over timed out, failed or was interrupted. Any thread. */
     void abandonedHandOver(Exception cause) {
         DurableParts held = parts.get();
         if (held.sum(SyncView::entries) > 0) {

@@ -86,7 +86,7 @@ public final class PendingWrites<K, V> {
      *
      * @param key null if all keys are removed
      * @param value null for a removal
-     * @return completes as the answer does, when the write is no longer pending
+     * @return a future with the result of {@code answer}, completed after the pending write is removed
      */
     public <T> CompletableFuture<T> add(String name, @Nullable K key, @Nullable V value, CompletableFuture<T> answer) {
         if (answer.isDone()) {

@@ -31,7 +31,7 @@ final class Synchronizer implements SyncListener {
 
     /**
      * How long a copy that is not synchronized waits for an answer before it compares again: a request is lost when its
-     * link is replaced, as after a pause. It doubles each time, so that a slow peer gets its time in the end.
+     * link is replaced, as after a pause. It doubles each time, so that a slow peer can still answer.
      */
     private static final long FIRST_PATIENCE_MILLIS = 1_000;
 
