@@ -38,6 +38,8 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.roster.RosterClient;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.Schedules;
+import io.barrel.p2p.scope.NameConflict;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.security.AuthStatistics;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.security.KeyRotation;
@@ -138,16 +140,12 @@ public final class BarrelP2p implements AutoCloseable {
                 () -> running().map(NodeEngine::revocations),
                 () -> running().map(NodeEngine::revocationsInForce).orElse(0),
                 notRunning);
-        this.clients =
-                new PartClients(this::running, membership, messaging, roster, handlers, notRunning, runtime.clock());
+        this.clients = new PartClients(
+                this::running, membership, messaging, roster, handlers, notRunning, runtime.clock(), scope());
         this.streams = new StreamsClient(
                 this::running,
                 messaging,
-                config.parts().stream()
-                        .filter(StreamConfig.class::isInstance)
-                        .map(StreamConfig.class::cast)
-                        .findFirst()
-                        .orElse(StreamConfig.DEFAULT),
+                config.part(StreamConfig.class).orElse(StreamConfig.DEFAULT),
                 notRunning,
                 acceptor,
                 runtime.clock().millis() << 20);
@@ -300,6 +298,16 @@ public final class BarrelP2p implements AutoCloseable {
     /** The members of the cluster, and which of them are alive. The same object over restarts; empty while stopped. */
     public Roster roster() {
         return roster;
+    }
+
+    /** Whom the names of this node's jobs, elections, shards, locks and caches belong to. */
+    public Scope scope() {
+        return config.part(Scope.class).orElse(Scope.NONE);
+    }
+
+    /** The names that this node shares with another application for want of a {@link #scope}; at most 100. */
+    public List<NameConflict> nameConflicts() {
+        return clients.conflicts.list();
     }
 
     /** Elections, for what only one node should do. The same object over restarts; candidacies stay. */

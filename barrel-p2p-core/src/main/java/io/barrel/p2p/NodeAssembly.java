@@ -27,7 +27,6 @@ import io.barrel.p2p.messaging.Exchange;
 import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.metrics.NodeStatistics;
 import io.barrel.p2p.node.NodeSettings;
-import io.barrel.p2p.replica.PartConfig;
 import io.barrel.p2p.revocation.RevocationBook;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.AuthStatistics;
@@ -141,8 +140,8 @@ final class NodeAssembly {
                     config.auth().handshakeTimeout(),
                     config.maxPendingHandshakes(),
                     config.retryAbove(),
-                    part(PathConfig.class).orElse(PathConfig.DEFAULT),
-                    part(DatagramRelay.class).orElse(null),
+                    config.part(PathConfig.class).orElse(PathConfig.DEFAULT),
+                    config.part(DatagramRelay.class).orElse(null),
                     outOfMemory));
             return assemble(data, kept, keys, advertised(node, bound.transport()), incarnation, bound, discovery);
         } catch (RuntimeException | Error e) {
@@ -150,10 +149,6 @@ final class NodeAssembly {
             close(bound, data);
             throw e;
         }
-    }
-
-    private <C extends PartConfig> Optional<C> part(Class<C> type) {
-        return config.parts().stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     private void warnOfCookies() {

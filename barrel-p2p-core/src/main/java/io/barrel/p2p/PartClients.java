@@ -14,6 +14,8 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.schedule.ReminderCopies;
 import io.barrel.p2p.schedule.RemindersClient;
 import io.barrel.p2p.schedule.SchedulesClient;
+import io.barrel.p2p.scope.NameConflicts;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.shard.ShardingClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -34,6 +36,7 @@ final class PartClients {
     final RemindersClient reminders;
     final MapsClient maps;
     final EvictionsClient evictions;
+    final NameConflicts conflicts;
 
     /**
      * Creates them; the application has registered nothing yet.
@@ -48,7 +51,9 @@ final class PartClients {
             Roster roster,
             Handlers handlers,
             NotRunning notRunning,
-            Clock clock) {
+            Clock clock,
+            Scope scope) {
+        this.conflicts = new NameConflicts(scope);
         this.claims = new Claims(running::get);
         this.leaders = new LeaderElectionClient(claims);
         this.shards = new ShardingClient(claims);

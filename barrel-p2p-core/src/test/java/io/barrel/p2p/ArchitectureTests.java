@@ -38,6 +38,7 @@ class ArchitectureTests {
             List.of("disk"),
             List.of("security"),
             List.of("membership", "gossip", "relay", "replica", "messaging"),
+            List.of("scope"),
             List.of("roster", "revocation", "service", "claim", "stream"),
             List.of("leader", "shard", "schedule", "map", "cache"),
             List.of("node"),

@@ -1,0 +1,5 @@
+/** Keeps the names of jobs, elections, shards, locks and caches of different applications apart (docs/concepts/scopes.md). */
+@NullMarked
+package io.barrel.p2p.scope;
+
+import org.jspecify.annotations.NullMarked;
