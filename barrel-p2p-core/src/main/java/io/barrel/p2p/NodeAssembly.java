@@ -222,7 +222,7 @@ final class NodeAssembly {
                 runtime,
                 events,
                 clients::heard,
-                threads.work,
+                graceMillis -> clients.endCallbacks(threads, graceMillis),
                 threads.jobs,
                 threads.caches,
                 threads.streams,

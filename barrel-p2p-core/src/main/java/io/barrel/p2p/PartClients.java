@@ -1,6 +1,7 @@
 package io.barrel.p2p;
 
 import io.barrel.p2p.cache.EvictionsClient;
+import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.engine.NodeEngine;
 import io.barrel.p2p.error.NotRunning;
@@ -58,7 +59,7 @@ final class PartClients {
         this.leaders = new LeaderElectionClient(claims);
         this.shards = new ShardingClient(claims);
         this.schedules = new SchedulesClient(running::get, claims);
-        this.maps = new MapsClient(running::get, claims::execute, notRunning);
+        this.maps = new MapsClient(running::get, task -> claims.execute(Callback.MAPS, task), notRunning);
         this.evictions = new EvictionsClient(running::get, messaging, roster, notRunning, clock::millis);
         evictions.answer(handlers);
         ReminderCopies copies = new ReminderCopies(
@@ -73,7 +74,7 @@ final class PartClients {
 
     /** Calls the application on these threads from now on. */
     void runOn(UserThreads threads) {
-        claims.runOn(threads.work);
+        claims.runEachOn(threads.callbacks::get);
         schedules.runOn(threads.jobs);
         evictions.runOn(threads.caches);
     }
@@ -103,6 +104,11 @@ final class PartClients {
                 .retire(reminders.isHandling())
                 .thenCompose(done -> shards.retire())
                 .thenCompose(done -> leaders.retire());
+    }
+
+    /** The loop has ended. Ends the threads of callbacks within the grace period. */
+    void endCallbacks(UserThreads threads, long graceMillis) {
+        threads.endCallbacks(graceMillis, maps::stopping);
     }
 
     /** The engine has ended, and the node does not count as stopped yet. From now on no election and no shard is known. */

@@ -1,13 +1,19 @@
 package io.barrel.p2p;
 
+import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.delivery.EventDispatcher;
 import io.barrel.p2p.delivery.MessagingParts;
 import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.node.NodeSettings;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.stream.StreamConfig;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,11 +23,17 @@ final class UserThreads {
     /** Subscribers that may wait for a thread: each has one task at most. */
     private static final int GOSSIP_TASKS = 4_096;
 
-    /** Listeners to leaderships and shards that may run, and block, at once. */
-    private static final int WORK_THREADS = 8;
+    /**
+     * Callbacks of one kind that may run, and block, at once. One listener or group takes only a few of these threads. They
+     * are started on demand and end when idle.
+     */
+    private static final int CALLBACK_THREADS = 256;
 
-    /** Elections and groups of shards that may wait for a thread: each has a few tasks at most. */
-    private static final int WORK_TASKS = 65_536;
+    /** Recurrences that are asked at once. They compute, and thousands may be due together. */
+    private static final int PLANNING_THREADS = 8;
+
+    /** Callbacks of one kind that may wait for a thread: each listener, group or job has a few tasks at most. */
+    private static final int CALLBACK_TASKS = 65_536;
 
     /** Jobs that may wait for a thread: none does but for a moment. */
     private static final int JOB_TASKS = 1_024;
@@ -51,8 +63,8 @@ final class UserThreads {
     /** Calls listeners to broadcasts. */
     final ExecutorService gossip;
 
-    /** Calls listeners to leaderships, shards and maps, and asks for the times of jobs. */
-    final ExecutorService work;
+    /** An executor for each kind of callback. */
+    final Map<Callback, ExecutorService> callbacks = new EnumMap<>(Callback.class);
 
     /** Runs jobs and handlers of reminders. */
     final ExecutorService jobs;
@@ -90,7 +102,10 @@ final class UserThreads {
         this.prefix = "barrel-p2p-" + node.self().address().port() + "-";
         this.events = executor("events", 1, EventDispatcher.CAPACITY);
         this.gossip = executor("gossip", node.gossip().listenerThreads(), GOSSIP_TASKS);
-        this.work = executor("work", WORK_THREADS, WORK_TASKS);
+        for (Callback kind : Callback.values()) {
+            int threads = kind == Callback.PLANNING ? PLANNING_THREADS : CALLBACK_THREADS;
+            callbacks.put(kind, executor(kind.name().toLowerCase(Locale.ROOT), threads, CALLBACK_TASKS));
+        }
         this.jobs = executor(
                 "jobs",
                 node.options(ScheduleConfig.class, ScheduleConfig.DEFAULT).threads(),
@@ -103,6 +118,31 @@ final class UserThreads {
         this.handlers = executor("handlers", node.messaging().handlerThreads(), HANDLER_TASKS);
         this.beside = executor("beside", MessagingParts.MAX_BESIDE, MessagingParts.MAX_BESIDE);
         this.replies = executor("replies", REPLY_THREADS, REPLY_TASKS);
+    }
+
+    /**
+     * Ends the threads of callbacks. All kinds share one grace period; calls that outlast it are interrupted.
+     *
+     * @param beforeInterrupt runs after the grace period
+     */
+    void endCallbacks(long graceMillis, Runnable beforeInterrupt) {
+        callbacks.values().forEach(ExecutorService::shutdown);
+        long end = runtime.clock().millis() + graceMillis;
+        try {
+            for (ExecutorService executor : callbacks.values()) {
+                long left = Math.min(graceMillis, end - runtime.clock().millis());
+                executor.awaitTermination(Math.max(0, left), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        beforeInterrupt.run();
+        callbacks.forEach((kind, executor) -> {
+            List<Runnable> notBegun = executor.shutdownNow();
+            if (kind == Callback.COMPLETIONS) {
+                notBegun.forEach(Runnable::run);
+            }
+        });
     }
 
     private static Thread reporting(Thread thread, Consumer<OutOfMemoryError> outOfMemory) {

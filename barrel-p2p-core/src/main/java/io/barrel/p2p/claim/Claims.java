@@ -8,7 +8,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,7 +26,7 @@ public final class Claims {
 
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Map<String, Joined> joined = new ConcurrentHashMap<>();
-    private volatile @Nullable Executor executor;
+    private volatile Function<Callback, @Nullable Executor> executors = kind -> null;
     private volatile @Nullable Live live;
 
     /** A running node, and the groups that it knows. */
@@ -118,9 +120,14 @@ public final class Claims {
                 && of.view().pulse().isFresh(of.node().now(), of.node().wallMillis());
     }
 
-    /** Sets the executor that calls the application from now on. */
-    public void runOn(Executor newExecutor) {
-        executor = newExecutor;
+    /** Sets one executor for all kinds of callbacks from now on. */
+    public void runOn(Executor executor) {
+        runEachOn(kind -> executor);
+    }
+
+    /** Sets the executor of each kind of callback from now on. */
+    public void runEachOn(Function<Callback, @Nullable Executor> newExecutors) {
+        executors = newExecutors;
     }
 
     /** The node has started. */
@@ -137,15 +144,29 @@ public final class Claims {
         live = null;
     }
 
-    /**
-     * Runs code of the application, on a thread that may block.
-     *
-     * @throws java.util.concurrent.RejectedExecutionException if there are too many tasks, or the node stops
-     */
+    /** As {@link #execute(Callback, Runnable)}, for the {@linkplain Callback#PLANNING planning} of jobs and reminders. */
     public void execute(Runnable task) {
-        Executor to = executor;
+        execute(Callback.PLANNING, task);
+    }
+
+    /**
+     * Runs code of the application, on a thread of its kind that may block. Does nothing before the first start.
+     *
+     * @throws RejectedExecutionException if there are too many tasks, or the node stops
+     */
+    public void execute(Callback kind, Runnable task) {
+        Executor to = executors.apply(kind);
         if (to != null) {
             to.execute(task);
+        }
+    }
+
+    /** Completes a future on a thread for completions; on the calling thread if the node stops. */
+    public <T> void complete(CompletableFuture<T> future, @Nullable T value) {
+        try {
+            execute(Callback.COMPLETIONS, () -> future.complete(value));
+        } catch (RejectedExecutionException e) {
+            future.complete(value);
         }
     }
 
@@ -160,7 +181,7 @@ public final class Claims {
             Joined here = joined.get(asked.group());
             BooleanSupplier fit = here == null ? null : here.fit();
             if (fit != null) {
-                execute(() -> order(new ClaimCommand.Fit(asked.group(), isFit(asked.group(), fit))));
+                execute(Callback.FITNESS, () -> order(new ClaimCommand.Fit(asked.group(), isFit(asked.group(), fit))));
             }
         }
     }

@@ -29,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The parts of a {@link NodeEngine}, which closes them.
@@ -54,7 +55,7 @@ import java.util.function.Consumer;
  * @param runtime threads, time and randomness
  * @param events takes events
  * @param notices takes what replicated parts tell their clients, on the loop
- * @param work runs what the application does because of that
+ * @param endCallbacks ends the threads that pass those notices to the application, within so many milliseconds
  * @param jobs runs what the application does at its times
  * @param caches tells caches what other nodes evict
  * @param streams runs the application's handlers of streams
@@ -86,7 +87,7 @@ public record NodeParts(
         NodeRuntime runtime,
         EventDispatcher events,
         Consumer<PartNotice> notices,
-        ExecutorService work,
+        LongConsumer endCallbacks,
         ExecutorService jobs,
         ExecutorService caches,
         ExecutorService streams,

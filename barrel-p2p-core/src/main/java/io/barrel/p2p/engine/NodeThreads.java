@@ -52,7 +52,7 @@ final class NodeThreads {
         ending.step(() -> Executors.close(parts.jobs(), graceMillis));
         ending.step(() -> Executors.close(parts.caches(), graceMillis));
         ending.step(() -> Executors.close(parts.streams(), graceMillis));
-        ending.step(() -> Executors.closeAndFinish(parts.work(), graceMillis));
+        ending.step(() -> parts.endCallbacks().accept(graceMillis));
         ending.step(() -> Executors.close(parts.calls(), graceMillis));
         ending.step(() -> Executors.close(parts.messaging().beside(), graceMillis));
         ending.step(() -> Executors.close(parts.messaging().executor(), graceMillis));

@@ -1,5 +1,6 @@
 package io.barrel.p2p.leader;
 
+import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
@@ -113,7 +114,7 @@ final class Campaign implements SeatListener {
     private void changed() {
         if (!listeners.isEmpty() && telling.compareAndSet(false, true)) {
             try {
-                claims.execute(this::tell);
+                claims.execute(Callback.LEADERS, this::tell);
             } catch (RejectedExecutionException e) {
                 log.atDebug().setCause(e).log("There are too many tasks, or the node does not run");
                 telling.set(false);

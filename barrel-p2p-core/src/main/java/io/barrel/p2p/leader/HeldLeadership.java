@@ -28,7 +28,7 @@ final class HeldLeadership implements Leadership {
     /** Ends the leadership. Called on the loop, so {@link #lost} completes on another thread. */
     void end(LossReason why) {
         reason = why;
-        claims.execute(() -> lost.complete(why));
+        claims.complete(lost, why);
     }
 
     @Override

@@ -32,6 +32,7 @@ final class Listening<K, V> {
     private final Set<ByteString> unheard = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Task> task = new AtomicReference<>(Task.NONE);
     private volatile boolean closed;
+    private volatile boolean suspended;
 
     /**
      * Creates it without changes.
@@ -58,8 +59,24 @@ final class Listening<K, V> {
 
     /** The node has started again: a task that waited when it stopped may have been dropped. */
     void beginAgain(Collection<ByteString> keys) {
+        suspended = false;
         task.compareAndSet(Task.WAITS, Task.NONE);
         tell(keys);
+    }
+
+    /** The node stops: no further call begins until {@link #beginAgain}. */
+    void suspend() {
+        suspended = true;
+        int left = unheard.size();
+        if (left > 0) {
+            log.atWarn()
+                    .addKeyValue("map", map())
+                    .log(
+                            "Stopping before a listener to the map {} was called for {} changed keys, because it is too"
+                                    + " slow. The map has these changes, and a listener gets all entries at the next start",
+                            map(),
+                            left);
+        }
     }
 
     void close() {
@@ -68,7 +85,7 @@ final class Listening<K, V> {
     }
 
     private void begin() {
-        if (!closed && !unheard.isEmpty() && task.compareAndSet(Task.NONE, Task.WAITS)) {
+        if (!closed && !suspended && !unheard.isEmpty() && task.compareAndSet(Task.NONE, Task.WAITS)) {
             try {
                 executor.execute(this::run);
             } catch (RejectedExecutionException e) {
@@ -89,7 +106,12 @@ final class Listening<K, V> {
         }
         try {
             Iterator<ByteString> keys = unheard.iterator();
-            while (!closed && keys.hasNext()) {
+            while (keys.hasNext()) {
+                // An interrupt was meant for the call before. Cleared first: a stop suspends, then interrupts.
+                Thread.interrupted();
+                if (closed || suspended) {
+                    return;
+                }
                 ByteString key = keys.next();
                 // Removed before it is read: a change from then on is told again.
                 keys.remove();

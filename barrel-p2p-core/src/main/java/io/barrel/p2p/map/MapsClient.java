@@ -152,6 +152,11 @@ public final class MapsClient implements ReplicatedMaps {
         });
     }
 
+    /** The node stops, and the grace period of listeners is over. No further call begins until the next start. */
+    public void stopping() {
+        listeners.forEach(Listening::suspend);
+    }
+
     /** Values may have expired while the node was stopped. */
     private void tellOfRemoved(MapsView before, MapsView now) {
         for (Listening<?, ?> listening : listeners) {

@@ -190,8 +190,7 @@ public final class SchedulesClient implements Schedules {
                     job.interrupt();
                 }
             } else if (of instanceof ScheduleNotice.Retired) {
-                CompletableFuture<Void> ends = retired;
-                think(() -> ends.complete(null));
+                claims.complete(retired, null);
             } else {
                 throw new UnhandledCaseException(of);
             }

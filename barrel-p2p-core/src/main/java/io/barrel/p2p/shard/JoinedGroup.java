@@ -1,6 +1,7 @@
 package io.barrel.p2p.shard;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
@@ -46,7 +47,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
 
     @Override
     public void granted(int seat, Fence fence) {
-        OwnPartition granted = new OwnPartition(seat, fence, listener, claims::execute);
+        OwnPartition granted = new OwnPartition(seat, fence, listener, task -> claims.execute(Callback.SHARDS, task));
         own.put(seat, granted);
         granted.acquired();
     }
