@@ -31,6 +31,7 @@ import java.util.function.Supplier;
 final class PartClients {
 
     private final Claims claims;
+    private final ScopeWarnings warnings;
     final LeaderElectionClient leaders;
     final ShardingClient shards;
     final SchedulesClient schedules;
@@ -55,6 +56,7 @@ final class PartClients {
             Clock clock,
             Scope scope) {
         this.conflicts = new NameConflicts(scope);
+        this.warnings = new ScopeWarnings(conflicts);
         this.claims = new Claims(running::get);
         this.leaders = new LeaderElectionClient(claims);
         this.shards = new ShardingClient(claims);
@@ -92,6 +94,7 @@ final class PartClients {
     /** Takes a notice of any part. On the loop. */
     void heard(PartNotice notice) {
         claims.heard(notice);
+        warnings.heard(notice);
         schedules.heard(notice);
         reminders.heard(notice);
         maps.heard(notice);

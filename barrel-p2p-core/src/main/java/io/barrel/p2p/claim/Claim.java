@@ -37,6 +37,11 @@ record Claim(
         handed = List.copyOf(handed);
     }
 
+    /** The same options, from a node that has just joined and claims nothing yet. */
+    Claim anew(long now) {
+        return new Claim(seats, priority, preempt, false, now, Map.of(), Map.of(), List.of());
+    }
+
     /**
      * Seats that a node has handed over to another one.
      *

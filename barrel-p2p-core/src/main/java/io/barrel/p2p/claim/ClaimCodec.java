@@ -3,6 +3,8 @@ package io.barrel.p2p.claim;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.claim.Claim.HandOver;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.scope.ScopeCodec;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.proto.ClaimProto;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Writes claims as values of a replica's entries, and reads them. Stateless; any thread. */
 final class ClaimCodec {
@@ -22,13 +25,14 @@ final class ClaimCodec {
 
     private ClaimCodec() {}
 
-    static ByteString encode(Claim claim) {
+    static ByteString encode(Claim claim, Scope scope) {
         ClaimProto.ClaimValue.Builder to = ClaimProto.ClaimValue.newBuilder()
                 .setSeats(claim.seats())
                 .setPriority(claim.priority())
                 .setPreempt(claim.preempt())
                 .setEligible(claim.eligible())
-                .setJoined(claim.joined());
+                .setJoined(claim.joined())
+                .setScope(ScopeCodec.encode(scope));
         to.addAllHeld(byTerm(claim.held())).addAllWanted(byTerm(claim.wanted()));
         int bytes = 0;
         for (HandOver handed : claim.handed()) {
@@ -64,12 +68,7 @@ final class ClaimCodec {
      * @throws MalformedInputException if it is not a claim, or exceeds a bound
      */
     static Claim decode(ByteString value) {
-        ClaimProto.ClaimValue from;
-        try {
-            from = ClaimProto.ClaimValue.parseFrom(value);
-        } catch (InvalidProtocolBufferException e) {
-            throw new MalformedInputException("not a claim: " + e.getMessage(), e);
-        }
+        ClaimProto.ClaimValue from = parse(value);
         int seats = from.getSeats();
         if (seats < 1 || seats > ClaimOptions.MAX_SEATS) {
             throw new MalformedInputException(
@@ -99,6 +98,24 @@ final class ClaimCodec {
                 terms(from.getHeldList(), seats),
                 terms(from.getWantedList(), seats),
                 handed);
+    }
+
+    /**
+     * Reads the scope in a value; null if a node of e3651f1 wrote it.
+     *
+     * @throws MalformedInputException if it is not valid
+     */
+    static @Nullable Scope scope(ByteString value) {
+        ClaimProto.ClaimValue from = parse(value);
+        return from.hasScope() ? ScopeCodec.decode(from.getScope()) : null;
+    }
+
+    private static ClaimProto.ClaimValue parse(ByteString value) {
+        try {
+            return ClaimProto.ClaimValue.parseFrom(value);
+        } catch (InvalidProtocolBufferException e) {
+            throw new MalformedInputException("not a claim: " + e.getMessage(), e);
+        }
     }
 
     private static Map<Integer, Long> terms(List<ClaimProto.HeldSeats> from, int seats) {

@@ -15,17 +15,19 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.replica.SyncInput;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows who holds the seats of groups (docs/protocol.md, Claims). Each participant tells all nodes which seats it
@@ -53,7 +55,8 @@ public final class ClaimReplica extends OwnedPart {
     private final Map<NodeId, Set<String>> byNode = new HashMap<>();
     private final Map<Life, Long> outdatedUntil = new HashMap<>();
     private final Set<String> changed = new LinkedHashSet<>();
-    private final ClaimView view = new ClaimView();
+    private final ClaimView view;
+    private final GroupScopes scopes;
     private final Arrival arrival;
     private final HolderEvents events;
     private long wakeAt = Long.MAX_VALUE;
@@ -67,6 +70,7 @@ public final class ClaimReplica extends OwnedPart {
     /** Creates a replica that knows no claims yet. */
     public ClaimReplica(
             ClaimConfig config,
+            GroupScopes scopes,
             ReplicaConfig replica,
             PartPorts ports,
             HolderEvents events,
@@ -74,6 +78,8 @@ public final class ClaimReplica extends OwnedPart {
         super(NAME, replica, ports, outputs);
         this.arrival = new Arrival(config.arrivalTimeout().toMillis());
         this.events = events;
+        this.scopes = scopes;
+        this.view = new ClaimView(scopes.own());
     }
 
     @Override
@@ -91,6 +97,7 @@ public final class ClaimReplica extends OwnedPart {
         ByteString value = entry.value();
         if (value != null) {
             Claim claim = ClaimCodec.decode(value);
+            ClaimCodec.scope(value);
             long last = Stream.concat(claim.held().values().stream(), claim.wanted().values().stream())
                     .mapToLong(term -> term)
                     .max()
@@ -109,7 +116,13 @@ public final class ClaimReplica extends OwnedPart {
             clock.advanceTo(entry.stamp());
         }
         ByteString value = forgotten ? null : entry.value();
-        group(entry.name()).take(entry, value == null ? null : ClaimCodec.decode(value));
+        String name = GroupScopes.group(entry.name());
+        Scope sent = value == null ? null : ClaimCodec.scope(value);
+        if (value == null || GroupScopes.isCopy(entry.name(), sent)) {
+            group(name).drop(entry);
+        } else {
+            group(name).take(entry, ClaimCodec.decode(value), scopes.party(name, entry.owner(), sent, ports().self()));
+        }
         Set<String> of = byNode.computeIfAbsent(entry.owner(), node -> new HashSet<>());
         if (value != null) {
             of.add(entry.name());
@@ -120,7 +133,7 @@ public final class ClaimReplica extends OwnedPart {
             byNode.remove(entry.owner());
         }
         outdatedUntil.keySet().removeIf(life -> life.node().equals(entry.owner()) && !hasClaim(life, of));
-        changed.add(entry.name());
+        changed.add(name);
     }
 
     /** Whether there still is a claim that a node made in that incarnation. */
@@ -138,11 +151,9 @@ public final class ClaimReplica extends OwnedPart {
     /** The entry is refused because of its time, and the earlier claim of that node no longer counts either. */
     @Override
     protected void untimely(OwnedEntry entry) {
-        Group group = groups.get(entry.name());
-        if (group != null) {
-            group.take(entry, null);
-            changed.add(entry.name());
-        }
+        String name = GroupScopes.group(entry.name());
+        group(name).drop(entry);
+        changed.add(name);
     }
 
     @Override
@@ -151,17 +162,7 @@ public final class ClaimReplica extends OwnedPart {
         HybridClock clock = ports().clock();
         boolean ahead =
                 clock.isAhead(claim.joined()) || claim.held().values().stream().anyMatch(clock::isAhead);
-        return ahead
-                ? ClaimCodec.encode(new Claim(
-                        claim.seats(),
-                        claim.priority(),
-                        claim.preempt(),
-                        false,
-                        clock.now(),
-                        Map.of(),
-                        Map.of(),
-                        List.of()))
-                : value;
+        return ahead ? ClaimCodec.encode(claim.anew(clock.now()), scopes.in(GroupScopes.group(subject))) : value;
     }
 
     @Override
@@ -169,7 +170,7 @@ public final class ClaimReplica extends OwnedPart {
         ClaimCommand claim = (ClaimCommand) command;
         String name = claim.group();
         if (claim instanceof ClaimCommand.Enter enter) {
-            if (!hasRoomFor(name)) {
+            if (!hasRoomFor(scopes.subject(name))) {
                 return Answer.full("the cluster cannot hold more claims");
             }
             own.computeIfAbsent(
@@ -212,7 +213,7 @@ public final class ClaimReplica extends OwnedPart {
     }
 
     private Group group(String name) {
-        return groups.computeIfAbsent(name, key -> new Group());
+        return groups.computeIfAbsent(name, key -> new Group(ports().self(), scopes.in(name)));
     }
 
     @Override
@@ -247,7 +248,7 @@ public final class ClaimReplica extends OwnedPart {
     private void take(PartInput input) {
         if (input instanceof PartInput.MemberChanged member) {
             arrival.memberChanged(now());
-            changed.addAll(byNode.getOrDefault(member.node(), Set.of()));
+            reviewGroupsOf(member.node());
         } else if (input instanceof ReplicaInput.NeighborUp) {
             arrival.neighbourUp(compared(), now());
             changed.addAll(own.keySet());
@@ -285,11 +286,15 @@ public final class ClaimReplica extends OwnedPart {
         }
     }
 
+    private void reviewGroupsOf(NodeId node) {
+        byNode.getOrDefault(node, Set.of()).forEach(subject -> changed.add(GroupScopes.group(subject)));
+    }
+
     /** Reviews the groups that have changed or are due, until no further change follows. */
     private void review() {
         outdatedUntil.forEach((life, until) -> {
             if (until > lookedAt && until <= now()) {
-                changed.addAll(byNode.getOrDefault(life.node(), Set.of()));
+                reviewGroupsOf(life.node());
             }
         });
         lookedAt = now();
@@ -306,6 +311,10 @@ public final class ClaimReplica extends OwnedPart {
             group.review(this::counts);
             view.show(name, group.view());
             events.of(name, before, group.view()).forEach(this::emit);
+            if (!before.sharing().equals(group.view().sharing())) {
+                want(new PartOutput.Notify(
+                        new Sharing.Changed(name, group.view().sharing())));
+            }
             Participation participation = own.get(name);
             if (participation != null) {
                 participation.review(group, mayClaim(), arrival.linkedSince(), now());
@@ -318,15 +327,24 @@ public final class ClaimReplica extends OwnedPart {
     }
 
     private void say(String name, Participation participation, Group group) {
-        if (participation.isOver()) {
+        ByteString value = participation.isOver()
+                ? null
+                : ClaimCodec.encode(participation.claim(group, mayClaim(), now()), scopes.in(name));
+        if (value == null) {
             own.remove(name);
-            say(name, null);
-            return;
         }
-        ByteString value = ClaimCodec.encode(participation.claim(group, mayClaim(), now()));
-        OwnedEntry said = said(name, ports().self());
-        if (said == null || !value.equals(said.value())) {
-            say(name, value);
+        String subject = scopes.subject(name);
+        sayIfNew(subject, value);
+        if (!subject.equals(name) && hasRoomFor(name)) {
+            // Nodes of e3651f1 see only this copy.
+            sayIfNew(name, group.view().sharing().earlierRelease() ? value : null);
+        }
+    }
+
+    private void sayIfNew(String subject, @Nullable ByteString value) {
+        OwnedEntry said = said(subject, ports().self());
+        if (!Objects.equals(value, said == null ? null : said.value())) {
+            say(subject, value);
         }
     }
 

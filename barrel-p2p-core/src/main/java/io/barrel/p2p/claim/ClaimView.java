@@ -1,5 +1,6 @@
 package io.barrel.p2p.claim;
 
+import io.barrel.p2p.scope.Scope;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -10,8 +11,16 @@ public final class ClaimView {
 
     private final Map<String, GroupView> groups = new ConcurrentHashMap<>();
     private final Pulse pulse = new Pulse();
+    private final Scope scope;
 
-    ClaimView() {}
+    ClaimView(Scope scope) {
+        this.scope = scope;
+    }
+
+    /** The scope of this node. Groups are shown as far as it shares their names. */
+    public Scope scope() {
+        return scope;
+    }
 
     /** The group of that name; one without participants if this node does not know it. */
     public GroupView group(String name) {

@@ -2,13 +2,17 @@ package io.barrel.p2p.claim;
 
 import io.barrel.p2p.claim.Claim.HandOver;
 import io.barrel.p2p.claim.GroupView.Participant;
+import io.barrel.p2p.claim.Sharing.Party;
 import io.barrel.p2p.replica.OwnedEntry;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -16,32 +20,64 @@ import org.jspecify.annotations.Nullable;
 /** The claims of all participants of a group, and who has which seat as a result. On the loop. */
 final class Group {
 
+    private final NodeId self;
+    private final Scope own;
     private final Map<NodeId, Said> said = new TreeMap<>();
+
+    /** Of what was said, the claims of the nodes that share the name with this one, even if they are gone. */
+    private final List<Said> shared = new ArrayList<>();
+
     private final Map<NodeId, Claim> present = new TreeMap<>();
     private final Map<Integer, NodeId> heirs = new HashMap<>();
     private @Nullable Fence[] holders = new Fence[0];
     private @Nullable Fence[] claimants = new Fence[0];
     private GroupView view = GroupView.NONE;
 
-    private record Said(OwnedEntry entry, Claim claim) {}
+    private record Said(OwnedEntry entry, Claim claim, Party party) {}
 
-    /** Takes the latest claim of a participant; null if it has left the group. */
-    void take(OwnedEntry entry, @Nullable Claim claim) {
-        if (claim == null) {
-            said.remove(entry.owner());
-        } else {
-            said.put(entry.owner(), new Said(entry, claim));
+    /** Creates a group without participants, as a node with that scope sees it. */
+    Group(NodeId self, Scope own) {
+        this.self = self;
+        this.own = own;
+    }
+
+    /** Takes the latest claim of a participant. One that it made with another scope, before a restart, is replaced. */
+    void take(OwnedEntry entry, Claim claim, Party party) {
+        Said other = said.get(entry.owner());
+        if (other == null || isSameSubject(other, entry) || other.entry().incarnation() <= entry.incarnation()) {
+            said.put(entry.owner(), new Said(entry, claim, party));
         }
+    }
+
+    /** A participant has withdrawn its claim. */
+    void drop(OwnedEntry entry) {
+        said.computeIfPresent(entry.owner(), (node, other) -> isSameSubject(other, entry) ? null : other);
+    }
+
+    private static boolean isSameSubject(Said said, OwnedEntry entry) {
+        return said.entry().name().equals(entry.name());
     }
 
     /** Works out who has which seat, from the claims that count. */
     void review(Predicate<OwnedEntry> counts) {
+        Map<NodeId, Party> parties = new HashMap<>();
+        Set<Scope> scopes = new HashSet<>();
+        for (Said of : said.values()) {
+            if (counts.test(of.entry())) {
+                parties.put(of.party().node(), of.party());
+                scopes.add(of.party().scope());
+            }
+        }
+        shared.clear();
+        said.values().stream()
+                .filter(of -> Sharing.shares(own, of.party().scope(), scopes))
+                .forEach(shared::add);
         present.clear();
         List<Participant> participants = new ArrayList<>();
         int seats = 0;
         long first = Long.MAX_VALUE;
-        for (Said of : said.values()) {
-            if (counts.test(of.entry())) {
+        for (Said of : shared) {
+            if (parties.containsKey(of.party().node())) {
                 Claim claim = of.claim();
                 present.put(of.entry().owner(), claim);
                 participants.add(new Participant(of.entry().owner(), claim.eligible(), claim.seats()));
@@ -61,7 +97,7 @@ final class Group {
             claim.wanted().forEach((seat, term) -> enter(claimants, seat, new Fence(term, node)));
         });
         findHeirs();
-        view = new GroupView(holders, participants);
+        view = new GroupView(holders, participants, Sharing.of(self, own, parties.values(), scopes));
     }
 
     private static void enter(@Nullable Fence[] seats, int seat, Fence fence) {
@@ -109,7 +145,7 @@ final class Group {
     private void findHeirs() {
         heirs.clear();
         Map<Integer, Long> terms = new HashMap<>();
-        for (Said of : said.values()) {
+        for (Said of : shared) {
             for (HandOver handed : of.claim().handed()) {
                 for (int seat : handed.seats()) {
                     if (handed.term() >= terms.getOrDefault(seat, lastTerm(seat))) {
@@ -123,7 +159,7 @@ final class Group {
 
     /** The greatest known term of a seat, including terms of nodes that are gone. */
     private long lastTerm(int seat) {
-        return said.values().stream()
+        return shared.stream()
                 .mapToLong(of -> of.claim().held().getOrDefault(seat, 0L))
                 .max()
                 .orElse(0);

@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
 public final class GroupView {
 
     /** A group without participants. */
-    static final GroupView NONE = new GroupView(new Fence[0], List.of());
+    static final GroupView NONE = new GroupView(new Fence[0], List.of(), Sharing.NONE);
 
     private final @Nullable Fence[] holders;
     private final List<Participant> participants;
+    private final Sharing sharing;
 
-    GroupView(@Nullable Fence[] holders, List<Participant> participants) {
+    GroupView(@Nullable Fence[] holders, List<Participant> participants, Sharing sharing) {
+        this.sharing = sharing;
         this.holders = holders;
         this.participants = List.copyOf(participants);
     }
@@ -40,5 +42,10 @@ public final class GroupView {
     /** The participants that are present, ordered by name. */
     public List<Participant> participants() {
         return participants;
+    }
+
+    /** With whom this node shares the name of the group. */
+    public Sharing sharing() {
+        return sharing;
     }
 }

@@ -3,6 +3,7 @@ package io.barrel.p2p.node;
 import io.barrel.p2p.cache.EvictionReplica;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
+import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.leader.LeaderEvents;
@@ -30,6 +31,7 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.RosterReplica;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.schedule.ScheduleReplica;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.service.ServiceReplica;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -125,8 +127,14 @@ final class ReplicatedParts {
                     hasNeighbours,
                     hasPeers);
             add(new ServiceReplica(settings.replica(), of, to(ServiceReplica.NAME)));
-            ClaimReplica claims =
-                    new ClaimReplica(claim, settings.replica(), of, new LeaderEvents(), to(ClaimReplica.NAME));
+            Scope scope = settings.options(Scope.class, Scope.NONE);
+            ClaimReplica claims = new ClaimReplica(
+                    claim,
+                    new GroupScopes(scope, ScheduleReplica::isTopic),
+                    settings.replica(),
+                    of,
+                    new LeaderEvents(),
+                    to(ClaimReplica.NAME));
             add(claims);
             add(new ScheduleReplica(
                     settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT),

@@ -91,6 +91,11 @@ public final class ScheduleReplica implements DurablePart {
                 new ReminderKeeper(ports, maxSkewMillis, this::isSynchronized, claims, threads, this::put, outputs);
     }
 
+    /** Whether a group of claims is that of a topic of reminders, to which no scope applies. */
+    public static boolean isTopic(String group) {
+        return ReminderTopic.NAMES.isOne(group);
+    }
+
     private boolean isSynchronized() {
         return replica.isSynchronized(now);
     }

@@ -1,15 +1,29 @@
 package io.barrel.p2p.scope;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ScopeProto.ScopeValue;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a {@link Scope} into replicated entries, and reads it. Stateless; any thread. */
 public final class ScopeCodec {
 
+    /** The length of a {@link #tag}. */
+    public static final int TAG_LENGTH = 16;
+
     private ScopeCodec() {}
+
+    /** Stands for the name of a scope in keys, which have no room for it: its XXH3 in hex. Empty without a scope. */
+    public static String tag(Scope scope) {
+        return scope.name()
+                .map(name -> Hashing.xxh3_64().hashBytesToLong(name.getBytes(StandardCharsets.UTF_8)))
+                .map(hash -> HexFormat.of().toHexDigits(hash.longValue()))
+                .orElse("");
+    }
 
     /** The bytes of a scope; none for {@link Scope#NONE}. */
     public static ByteString encode(Scope scope) {

@@ -6,6 +6,7 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.scope.Scope;
 
 class ClaimCodecFuzzTests {
 
@@ -14,10 +15,10 @@ class ClaimCodecFuzzTests {
         ByteString value = ByteString.copyFrom(data.consumeRemainingAsBytes());
         Hostile.decoded(() -> ClaimCodec.decode(value)).ifPresent(claim -> {
             assertThat(claim.seats()).isBetween(1, ClaimOptions.MAX_SEATS);
-            Claim again = ClaimCodec.decode(ClaimCodec.encode(claim));
+            Claim again = ClaimCodec.decode(ClaimCodec.encode(claim, Scope.NONE));
             assertThat(again.held()).isEqualTo(claim.held());
             assertThat(again.wanted()).isEqualTo(claim.wanted());
-            assertThat(ClaimCodec.encode(again)).isEqualTo(ClaimCodec.encode(claim));
+            assertThat(ClaimCodec.encode(again, Scope.NONE)).isEqualTo(ClaimCodec.encode(claim, Scope.NONE));
         });
     }
 }

@@ -21,6 +21,7 @@ import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ class ClaimReplicaFuzzTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ClaimReplica replica = new ClaimReplica(
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
+                GroupScopes.NONE,
                 ReplicaConfig.DEFAULT,
                 new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random),
                 (group, before, after) -> List.of(),
@@ -164,7 +166,8 @@ class ClaimReplicaFuzzTests {
                 random.nextBoolean() ? held : Map.of(),
                 random.nextBoolean() ? held : Map.of(),
                 List.of(new HandOver(random.any(NODES), stamp, Set.of(random.nextInt(SEATS)))));
-        ByteString value = random.nextInt(8) == 0 ? ByteString.copyFrom(random.bytes(40)) : ClaimCodec.encode(claim);
+        ByteString value =
+                random.nextInt(8) == 0 ? ByteString.copyFrom(random.bytes(40)) : ClaimCodec.encode(claim, Scope.NONE);
         return new OwnedEntry(random.any(GROUPS), node, life, stamp, random.nextInt(8) == 0 ? null : value).encode();
     }
 }

@@ -9,6 +9,7 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +28,7 @@ class ClaimReplicaTests {
     private final Map<NodeId, Standing> roster = new HashMap<>();
     private final ClaimReplica replica = new ClaimReplica(
             ClaimConfig.DEFAULT,
+            GroupScopes.NONE,
             ReplicaConfig.DEFAULT,
             new PartPorts(
                     NodeId.of("self@h"),
@@ -46,7 +48,8 @@ class ClaimReplicaTests {
             roster.put(OTHER, new Standing(LIFE + life, true, false));
             // The roster knows of the restart before the claims do.
             replica.handle(new PartInput.MemberChanged(OTHER), life);
-            OwnedEntry entry = new OwnedEntry("leader:x", OTHER, LIFE + life, LIFE + life, ClaimCodec.encode(claim));
+            OwnedEntry entry =
+                    new OwnedEntry("leader:x", OTHER, LIFE + life, LIFE + life, ClaimCodec.encode(claim, Scope.NONE));
             replica.handle(new ReplicaInput.Delta(OTHER, List.of(entry.encode())), life);
         }
         assertThat(replica.view().group("leader:x").participants()).hasSize(1);

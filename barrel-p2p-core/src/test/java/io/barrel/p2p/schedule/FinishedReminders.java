@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.ClaimView;
+import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.memory.Memory;
@@ -71,6 +72,7 @@ class FinishedReminders {
                     name, ports.wallMillis(), memory, SyncPorts.MAX_TOMBSTONES, 20_000, () -> false, () -> false);
             ClaimView claims = new ClaimReplica(
                             ClaimConfig.DEFAULT,
+                            GroupScopes.NONE,
                             ReplicaConfig.DEFAULT,
                             ports,
                             (group, before, after) -> List.of(),

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
@@ -59,7 +60,12 @@ class ReminderKeeperFuzzTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         PartPorts ports = new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
         ClaimReplica claims = new ClaimReplica(
-                ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {});
+                ClaimConfig.DEFAULT,
+                GroupScopes.NONE,
+                ReplicaConfig.DEFAULT,
+                ports,
+                (group, before, after) -> List.of(),
+                output -> {});
         ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),
                 ReplicaConfig.DEFAULT,

@@ -6,6 +6,7 @@ import io.barrel.p2p.claim.ClaimCommand;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
@@ -48,7 +49,12 @@ class ReminderKeeperTests {
             node -> null,
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
-            ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {});
+            ClaimConfig.DEFAULT,
+            GroupScopes.NONE,
+            ReplicaConfig.DEFAULT,
+            ports,
+            (group, before, after) -> List.of(),
+            output -> {});
     private final ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
             ScheduleConfig.builder().threads(2).build(),
             ReplicaConfig.DEFAULT,

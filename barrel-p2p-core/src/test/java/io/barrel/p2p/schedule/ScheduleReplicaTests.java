@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.LoneNode;
@@ -57,7 +58,12 @@ class ScheduleReplicaTests {
             node -> null,
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
-            ClaimConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, (group, before, after) -> List.of(), output -> {});
+            ClaimConfig.DEFAULT,
+            GroupScopes.NONE,
+            ReplicaConfig.DEFAULT,
+            ports,
+            (group, before, after) -> List.of(),
+            output -> {});
     private final ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
             ScheduleConfig.builder().threads(1).build(),
             ReplicaConfig.DEFAULT,

@@ -1,0 +1,83 @@
+package io.barrel.p2p.claim;
+
+import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * With whom this node shares the name of a group. Immutable.
+ *
+ * @param usedWithoutScope whether a node without a scope takes part, of whatever application
+ * @param earlierRelease whether a node of e3651f1 shares the name with this node
+ * @param conflicts the other applications that share it with this node, which takes part, because neither has a scope
+ * @param unknown the nodes that share it with this one, which takes part and has a scope, because their application is
+ *     not known
+ */
+public record Sharing(boolean usedWithoutScope, boolean earlierRelease, Set<String> conflicts, Set<NodeId> unknown) {
+
+    /** That of a group without participants, and of any group on a node without scope and application. */
+    static final Sharing NONE = new Sharing(false, false, Set.of(), Set.of());
+
+    /** The sharing of a group has changed. */
+    public record Changed(String group, Sharing sharing) implements PartNotice {}
+
+    /** A participant of any scope that is present. */
+    record Party(NodeId node, Scope scope, boolean earlierRelease) {}
+
+    /** Works it out for a node with that scope. */
+    static Sharing of(NodeId self, Scope own, Collection<Party> parties, Set<Scope> scopes) {
+        if (own.equals(Scope.NONE)) {
+            return NONE;
+        }
+        boolean takesPart = parties.stream().anyMatch(party -> party.node().equals(self));
+        boolean withoutScope = false;
+        boolean earlierRelease = false;
+        Set<String> conflicts = new TreeSet<>();
+        Set<NodeId> unknown = new TreeSet<>();
+        for (Party party : parties) {
+            Scope scope = party.scope();
+            if (scope.name().isPresent()) {
+                continue;
+            }
+            withoutScope = true;
+            if (!shares(own, scope, scopes)) {
+                continue;
+            }
+            earlierRelease |= party.earlierRelease();
+            if (takesPart && own.name().isEmpty() && own.isOtherApplication(scope)) {
+                conflicts.add(scope.application().orElseThrow());
+            } else if (takesPart
+                    && own.name().isPresent()
+                    && scope.application().isEmpty()) {
+                unknown.add(party.node());
+            }
+        }
+        return new Sharing(
+                withoutScope,
+                earlierRelease,
+                Collections.unmodifiableSet(conflicts),
+                Collections.unmodifiableSet(unknown));
+    }
+
+    /**
+     * Whether two nodes share the name. A scope of several applications includes the nodes without a scope of each of
+     * them, so that all its nodes see the same participants.
+     *
+     * @param scopes those of all participants that are present
+     */
+    static boolean shares(Scope one, Scope other, Set<Scope> scopes) {
+        if (one.shares(other)) {
+            return true;
+        }
+        if (one.name().isPresent() == other.name().isPresent()) {
+            return false;
+        }
+        Scope with = one.name().isPresent() ? one : other;
+        Scope without = one.name().isPresent() ? other : one;
+        return scopes.stream().anyMatch(scope -> scope.name().equals(with.name()) && scope.shares(without));
+    }
+}
