@@ -13,6 +13,9 @@ public sealed interface EvictionCommand extends Command {
     /** This node has evicted something, and the others must do so too. */
     record Evict(Eviction eviction) implements EvictionCommand {}
 
+    /** A node that has left has evicted something. Its scope is not known, so all nodes must do so too. */
+    record PassOn(Eviction eviction) implements EvictionCommand {}
+
     /** This node has caches from now on. */
     record Watch() implements EvictionCommand {
 

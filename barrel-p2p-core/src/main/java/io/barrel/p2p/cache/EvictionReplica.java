@@ -15,12 +15,15 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.scope.ScopeCodec;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latest evictions from the caches of the cluster (docs/protocol.md, Evictions). Each node writes entries of its
@@ -58,6 +61,7 @@ public final class EvictionReplica implements ReplicatedPart {
     private static final Answer LEFT = Answer.refused("this node has left the cluster");
 
     private final PartPorts ports;
+    private final Scope scope;
     private final Consumer<PartOutput> outputs;
     private final EvictionPolicy policy;
     private final Replica replica;
@@ -70,6 +74,7 @@ public final class EvictionReplica implements ReplicatedPart {
     private long wall;
     private long cleanSince;
     private long broadcastFrom;
+    private long passedOnUntil = Long.MIN_VALUE;
     private long wakeAt = Long.MAX_VALUE;
     private boolean begun;
     private boolean watching;
@@ -77,12 +82,13 @@ public final class EvictionReplica implements ReplicatedPart {
     private boolean left;
 
     /** Creates it without evictions. */
-    public EvictionReplica(ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs) {
-        this(config, ports, outputs, MOST);
+    public EvictionReplica(ReplicaConfig config, Scope scope, PartPorts ports, Consumer<PartOutput> outputs) {
+        this(config, scope, ports, outputs, MOST);
     }
 
     /** With fewer entries, for tests. */
-    EvictionReplica(ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs, int most) {
+    EvictionReplica(ReplicaConfig config, Scope scope, PartPorts ports, Consumer<PartOutput> outputs, int most) {
+        this.scope = scope;
         this.ports = ports;
         this.outputs = outputs;
         this.most = most;
@@ -181,8 +187,13 @@ public final class EvictionReplica implements ReplicatedPart {
 
     private Answer tell(Command command) {
         if (command instanceof EvictionCommand.Evict evict) {
-            write(evict.eviction());
+            write(evict.eviction(), scope);
             return left ? LEFT : Answer.DONE;
+        }
+        if (command instanceof EvictionCommand.PassOn passOn) {
+            passedOnUntil = now + KEPT_MILLIS;
+            write(passOn.eviction(), Scope.NONE);
+            return Answer.DONE;
         }
         if (command instanceof EvictionCommand.Watch) {
             watching = true;
@@ -191,23 +202,25 @@ public final class EvictionReplica implements ReplicatedPart {
         throw new UnhandledCaseException(command);
     }
 
-    private void write(Eviction eviction) {
-        ReplicaEntry entry = entry(eviction);
-        if (replica.size() >= most && replica.get(entry.key()) == null) {
-            entry = entry(Eviction.ofAll(eviction.cache()));
-        }
+    private void write(Eviction eviction, Scope of) {
+        boolean isFull = replica.size() >= most && held(eviction) == null;
+        Eviction told = isFull ? Eviction.ofAll(eviction.cache()) : eviction;
+        ReplicaEntry before = held(told);
+        // It replaces one that was passed on to all nodes, and some may not have that yet.
+        boolean isForAll = now < passedOnUntil && before != null && ByteString.EMPTY.equals(before.value());
+        ReplicaEntry entry = new OwnedEntry(
+                        told.subject(),
+                        ports.self(),
+                        incarnation,
+                        ports.clock().now(),
+                        isForAll ? ByteString.EMPTY : ScopeCodec.encode(of))
+                .encode();
         replica.handle(new ReplicaInput.Put(entry), now);
         written.put(entry.key(), entry);
     }
 
-    private ReplicaEntry entry(Eviction eviction) {
-        return new OwnedEntry(
-                        eviction.subject(),
-                        ports.self(),
-                        incarnation,
-                        ports.clock().now(),
-                        ByteString.EMPTY)
-                .encode();
+    private @Nullable ReplicaEntry held(Eviction eviction) {
+        return replica.get(OwnedEntry.key(eviction.subject(), ports.self()));
     }
 
     /** Writes entries of this node again that others have refused, because its clock was ahead. */
@@ -222,17 +235,26 @@ public final class EvictionReplica implements ReplicatedPart {
             replica.discard(entry.key(), now);
             OwnedEntry owned = OwnedEntry.decode(entry);
             if (owned.owner().equals(ports.self())) {
-                write(Eviction.of(owned.name()));
+                write(Eviction.of(owned.name()), scopeOf(owned));
             }
         }
     }
 
     private void hear(ReplicaEntry entry) {
         try {
-            heard.add(Eviction.of(OwnedEntry.decode(entry).name()));
+            OwnedEntry owned = OwnedEntry.decode(entry);
+            if (scope.shares(scopeOf(owned))) {
+                heard.add(Eviction.of(owned.name()));
+            }
         } catch (MalformedInputException e) {
             // The replica refuses it, and says so.
         }
+    }
+
+    /** The scope of the writer. If it is not known, the eviction is for all nodes. */
+    private static Scope scopeOf(OwnedEntry entry) {
+        ByteString value = entry.value();
+        return value == null ? Scope.NONE : ScopeCodec.decodeOrNone(value);
     }
 
     private void carryOut(ReplicaOutput output) {

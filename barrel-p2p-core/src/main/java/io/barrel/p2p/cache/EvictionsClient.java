@@ -143,7 +143,7 @@ public final class EvictionsClient implements Evictions {
         Eviction eviction =
                 Eviction.of(StandardCharsets.UTF_8.decode(message.payload()).toString());
         hear(List.of(eviction));
-        tell(eviction);
+        running.get().ifPresent(node -> node.tell(new EvictionCommand.PassOn(eviction)));
     }
 
     private void hear(List<Eviction> evictions) {

@@ -249,6 +249,11 @@ public final class ClaimReplica extends OwnedPart {
         if (input instanceof PartInput.MemberChanged member) {
             arrival.memberChanged(now());
             reviewGroupsOf(member.node());
+            groups.forEach((name, group) -> {
+                if (group.forget(member.node(), this::standing)) {
+                    changed.add(name);
+                }
+            });
         } else if (input instanceof ReplicaInput.NeighborUp) {
             arrival.neighbourUp(compared(), now());
             changed.addAll(own.keySet());

@@ -4,6 +4,7 @@ import io.barrel.p2p.claim.Claim.HandOver;
 import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.claim.Sharing.Party;
 import io.barrel.p2p.replica.OwnedEntry;
+import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,12 @@ final class Group {
 
     /** Of what was said, the claims of the nodes that share the name with this one, even if they are gone. */
     private final List<Said> shared = new ArrayList<>();
+
+    /**
+     * The last claims of nodes of e3651f1 that have withdrawn and still run. They look at the group to decide whether to
+     * come back, so they must go on seeing it.
+     */
+    private final Map<NodeId, Said> withdrawn = new HashMap<>();
 
     private final Map<NodeId, Claim> present = new TreeMap<>();
     private final Map<Integer, NodeId> heirs = new HashMap<>();
@@ -51,7 +59,26 @@ final class Group {
 
     /** A participant has withdrawn its claim. */
     void drop(OwnedEntry entry) {
-        said.computeIfPresent(entry.owner(), (node, other) -> isSameSubject(other, entry) ? null : other);
+        Said other = said.get(entry.owner());
+        if (other != null && isSameSubject(other, entry)) {
+            said.remove(entry.owner());
+            if (other.party().earlierRelease() && own.name().isPresent()) {
+                withdrawn.put(entry.owner(), other);
+            }
+        }
+    }
+
+    /** A member has changed. Returns whether that ends the incarnation in which it withdrew. */
+    boolean forget(NodeId member, Function<NodeId, @Nullable Standing> roster) {
+        Said of = withdrawn.get(member);
+        if (of == null) {
+            return false;
+        }
+        Standing standing = roster.apply(member);
+        boolean isOver = standing == null
+                || !standing.present()
+                || standing.incarnation() > of.entry().incarnation();
+        return isOver && withdrawn.remove(member, of);
     }
 
     private static boolean isSameSubject(Said said, OwnedEntry entry) {
@@ -97,7 +124,9 @@ final class Group {
             claim.wanted().forEach((seat, term) -> enter(claimants, seat, new Fence(term, node)));
         });
         findHeirs();
-        view = new GroupView(holders, participants, Sharing.of(self, own, parties.values(), scopes));
+        List<Party> all = new ArrayList<>(parties.values());
+        withdrawn.values().forEach(of -> all.add(of.party()));
+        view = new GroupView(holders, participants, Sharing.of(self, own, all, scopes));
     }
 
     private static void enter(@Nullable Fence[] seats, int seat, Fence fence) {

@@ -144,7 +144,7 @@ final class ReplicatedParts {
                     claims.view(),
                     to(ScheduleReplica.NAME)));
             add(new MapsReplica(settings.replica(), ofData, sync, to(MapsReplica.NAME)));
-            add(new EvictionReplica(settings.replica(), of, to(EvictionReplica.NAME)));
+            add(new EvictionReplica(settings.replica(), scope, of, to(EvictionReplica.NAME)));
         }
         for (String map : settings.maps()) {
             add(new MapPart(map, settings.replica(), self, time.stamps(), ports.random(), to(MapPart.PREFIX + map)));

@@ -75,6 +75,11 @@ final class JobKeeper {
         }
     }
 
+    /** Whether the application on this node has that job. */
+    boolean has(String name) {
+        return jobs.containsKey(name);
+    }
+
     void withdraw(String name) {
         OwnJob job = jobs.remove(name);
         if (job != null) {

@@ -24,4 +24,10 @@ record ScheduleEntry(
         NodeId writer,
         long forgottenFrom,
         ByteString runs,
-        @Nullable JobState state) {}
+        @Nullable JobState state) {
+
+    /** The same under another name. */
+    ScheduleEntry named(String other) {
+        return new ScheduleEntry(topic, other, revision, step, writer, forgottenFrom, runs, state);
+    }
+}

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.ClaimView;
 import io.barrel.p2p.claim.SeatNotice;
+import io.barrel.p2p.claim.Sharing;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.replica.Agenda;
@@ -49,6 +50,7 @@ public final class ScheduleReplica implements DurablePart {
     private final Replica replica;
     private final PartPorts ports;
 
+    private final JobScopes scopes;
     private final Entries jobs;
     private final Set<String> changed = new LinkedHashSet<>();
     private final ScheduleView view = new ScheduleView();
@@ -77,13 +79,14 @@ public final class ScheduleReplica implements DurablePart {
         this.retirement = new Retirement(config.stopTimeout().toMillis());
         long maxSkewMillis = replica.maxClockSkew().toMillis();
         Threads threads = new Threads(config.threads());
+        this.scopes = new JobScopes(ports, claims, this.replica::get, this::put);
         this.jobs = new Entries(
                 ScheduleCodec.JOBS,
                 ports,
                 maxSkewMillis,
                 this::isSynchronized,
                 state -> KEPT_MILLIS + Entries.MARGIN_MILLIS,
-                this::put);
+                scopes::write);
         this.runs = new OwnRuns(threads);
         this.attendance = new Attendance(claims, JobKeeper.NAMES);
         this.keeper = new JobKeeper(ports, maxSkewMillis, jobs, claims, runs, agenda, outputs);
@@ -181,6 +184,8 @@ public final class ScheduleReplica implements DurablePart {
             }
         } else if (notice instanceof SeatNotice seat && ReminderTopic.NAMES.isOne(seat.group())) {
             reminders.heard(seat);
+        } else if (notice instanceof Sharing.Changed shared && JobKeeper.NAMES.isOne(shared.group())) {
+            changed.add(JobKeeper.NAMES.name(shared.group()));
         }
     }
 
@@ -195,7 +200,7 @@ public final class ScheduleReplica implements DurablePart {
     }
 
     private void discard(ScheduleEntry entry) {
-        replica.discard(ScheduleCodec.key(entry.name()), now);
+        replica.discard(scopes.key(entry.name()), now);
         forget(entry.name());
     }
 
@@ -263,7 +268,7 @@ public final class ScheduleReplica implements DurablePart {
         while (!changed.isEmpty()) {
             String job = changed.iterator().next();
             changed.remove(job);
-            keeper.review(job);
+            review(job);
             if (changed.isEmpty()) {
                 changed.addAll(keeper.progress().takeWaiting());
             }
@@ -275,6 +280,14 @@ public final class ScheduleReplica implements DurablePart {
         if (retirement.look(all, now)) {
             outputs.accept(new PartOutput.Notify(new ScheduleNotice.Retired()));
         }
+    }
+
+    private void review(String job) {
+        if (keeper.has(job)) {
+            scopes.follow(job);
+        }
+        keeper.review(job);
+        scopes.lead(job, keeper.has(job), isSynchronized());
     }
 
     private void wake() {
@@ -316,7 +329,8 @@ public final class ScheduleReplica implements DurablePart {
         }
         ScheduleEntry entry = ScheduleCodec.decode(held);
         boolean isJob = entry.topic().equals(ScheduleCodec.JOBS);
-        if (isJob ? !JobKeeper.NAMES.isValid(entry.name()) : !ReminderNames.areValid(entry.topic(), entry.name())) {
+        String name = isJob ? JobScopes.job(entry.name()) : entry.name();
+        if (isJob ? !JobKeeper.NAMES.isValid(name) : !ReminderNames.areValid(entry.topic(), name)) {
             // Only kept for nodes to which it means something.
             return;
         }
@@ -326,17 +340,23 @@ public final class ScheduleReplica implements DurablePart {
             } else {
                 reminders.take(entry);
             }
+        } else if (!scopes.changed(entry.name(), after != null)) {
+            changed.add(name);
         } else if (after == null) {
-            forget(entry.name());
+            forget(name);
         } else {
-            JobState former = jobs.take(entry);
-            JobState state = entry.state();
-            if (state != null) {
-                view.show(entry);
-                tellOfFailure(entry.name(), former, state);
-            }
-            changed.add(entry.name());
+            take(entry.named(name));
         }
+    }
+
+    private void take(ScheduleEntry job) {
+        JobState former = jobs.take(job);
+        JobState state = job.state();
+        if (state != null) {
+            view.show(job);
+            tellOfFailure(job.name(), former, state);
+        }
+        changed.add(job.name());
     }
 
     private void forget(String job) {

@@ -51,6 +51,15 @@ public final class ScopeCodec {
         }
     }
 
+    /** As {@link #decode}, for entries that nodes of e3651f1 accept with any bytes there: these mean {@link Scope#NONE}. */
+    public static Scope decodeOrNone(ByteString bytes) {
+        try {
+            return decode(bytes);
+        } catch (MalformedInputException e) {
+            return Scope.NONE;
+        }
+    }
+
     private static @Nullable String checked(String text) {
         if (!text.isEmpty() && !Scope.isValid(text)) {
             throw new MalformedInputException(

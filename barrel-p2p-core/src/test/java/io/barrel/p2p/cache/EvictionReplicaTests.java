@@ -11,6 +11,7 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ class EvictionReplicaTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         PartPorts ports =
                 new PartPorts(SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1));
-        return new EvictionReplica(ReplicaConfig.DEFAULT, ports, outputs::add, MOST);
+        return new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, outputs::add, MOST);
     }
 
     private List<PartOutput> handle(PartInput input) {
