@@ -9,14 +9,15 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
  * The times of a cron expression in a time zone. The expression only gives local times; this class decides what they
  * mean when clocks change. With a fixed hour, each local time counts once: if it occurs twice, the first time, and if
- * it is skipped, the first moment after the gap. With {@code *} as hour, every moment with a matching local time
- * counts.
+ * it is skipped, the first moment after the gap. If the hour field names every hour, as {@code *} or {@code 0-23}
+ * do, every moment with a matching local time counts.
  */
 final class CronRecurrence implements Recurrence {
 
@@ -37,8 +38,15 @@ final class CronRecurrence implements Recurrence {
         this.expression = CronExpression.parse(expression);
         this.rules = zone.getRules();
         String[] fields = this.expression.toString().trim().split("\\s+");
-        this.everyHour = fields[2].equals("*");
+        this.everyHour = namesEveryHour(fields[2]);
         this.text = KIND + ":" + String.join(" ", fields) + " " + zone.getId();
+    }
+
+    private static boolean namesEveryHour(String hours) {
+        CronExpression hourly = CronExpression.parse("0 0 " + hours + " * * *");
+        return IntStream.range(0, 24)
+                .mapToObj(hour -> LocalDate.EPOCH.atTime(hour, 0))
+                .allMatch(time -> time.equals(hourly.next(justBefore(time))));
     }
 
     /**

@@ -47,6 +47,39 @@ class CronRecurrenceTests {
         assertThat(first + " " + recurrence.after(first)).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0/1",
+                "0-23",
+                "*/1",
+                "0-23/1",
+                "0-11,12-23",
+                "*/2,1/2",
+                "0,1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16,17,18,19,20,21,22,23"
+            })
+    void hourFieldThatNamesEveryHourBehavesAsAStarAndKeepsItsText(String hours) {
+        ZoneId berlin = ZoneId.of("Europe/Berlin");
+        CronRecurrence named = new CronRecurrence("0 30 " + hours + " * * SUN", berlin);
+        CronRecurrence star = new CronRecurrence("0 30 * * * SUN", berlin);
+
+        for (String night : List.of("2026-03-28T22:00:00Z", "2026-10-24T22:00:00Z")) {
+            for (int minutes = 0; minutes < 300; minutes += 10) {
+                Instant time = Instant.parse(night).plus(Duration.ofMinutes(minutes));
+                assertThat(named.after(time)).as("after %s", time).isEqualTo(star.after(time));
+            }
+        }
+        assertThat(named.text()).isEqualTo("cron:0 30 " + hours + " * * SUN Europe/Berlin");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0-22", "1-23", "0-11,13-23", "*/2"})
+    void hourFieldThatLeavesAnHourOutRunsOnceInTheRepeatedHour(String hours) {
+        CronRecurrence recurrence = new CronRecurrence("0 30 " + hours + " * * *", ZoneId.of("Europe/Berlin"));
+
+        assertThat(recurrence.after(Instant.parse("2026-10-25T00:30:00Z"))).isAfter("2026-10-25T01:30:00Z");
+    }
+
     @Test
     void dayThatIsLeftOutHasNoRun() {
         CronRecurrence daily = new CronRecurrence("0 0 2 * * *", ZoneId.of("Pacific/Apia"));
