@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
@@ -23,6 +25,9 @@ final class JsonPayloadReader {
     private final ObjectReader reader;
     private final Supplier<ObjectReader> leavingOut;
 
+    /** Payloads are wrapped in the name of the value's class, which may be a subclass of the type or its wrapper class. */
+    private final boolean anyRootName;
+
     /**
      * Creates a reader.
      *
@@ -30,6 +35,7 @@ final class JsonPayloadReader {
      */
     JsonPayloadReader(JsonMapper mapper, Supplier<JsonMapper> leavingOut, JavaType type) {
         this.reader = growing(mapper, type);
+        this.anyRootName = expectsRootNames(mapper) && (type.isPrimitive() || !type.isFinal());
         this.leavingOut =
                 type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> growing(leavingOut.get(), type));
     }
@@ -98,7 +104,15 @@ final class JsonPayloadReader {
         }
     }
 
-    private static @Nullable Object read(ObjectReader reader, ByteBuffer payload) {
-        return reader.readValue(new ByteBufferBackedInputStream(payload.duplicate()));
+    private @Nullable Object read(ObjectReader reader, ByteBuffer payload) {
+        ObjectReader unwrapping = anyRootName ? withRootNameOf(payload, reader) : reader;
+        return unwrapping.readValue(new ByteBufferBackedInputStream(payload.duplicate()));
+    }
+
+    private static ObjectReader withRootNameOf(ByteBuffer payload, ObjectReader reader) {
+        try (JsonParser json = reader.createParser(new ByteBufferBackedInputStream(payload.duplicate()))) {
+            String name = json.nextToken() == JsonToken.START_OBJECT ? json.nextName() : null;
+            return name == null ? reader : reader.withRootName(name);
+        }
     }
 }

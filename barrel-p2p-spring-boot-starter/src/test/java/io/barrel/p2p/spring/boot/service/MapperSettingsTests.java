@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,11 +29,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -71,6 +75,11 @@ class MapperSettingsTests {
             .next();
 
     private static final JsonMapper PLAIN = new JsonMapper();
+
+    private static final JsonMapper WRAPPING = JsonMapper.builder()
+            .enable(SerializationFeature.WRAP_ROOT_VALUE)
+            .enable(DeserializationFeature.UNWRAP_ROOT_VALUE)
+            .build();
 
     static Stream<Setting> settings() {
         return Stream.of(
@@ -201,15 +210,44 @@ class MapperSettingsTests {
 
     @Test
     void namesOfTypesAreAroundPayloadsWhereTheMapperReadsThem() throws Exception {
-        JsonMapper mapper = JsonMapper.builder()
-                .enable(SerializationFeature.WRAP_ROOT_VALUE)
-                .enable(DeserializationFeature.UNWRAP_ROOT_VALUE)
-                .build();
-
-        assertThat(UTF_8.decode(new JacksonPayloadConverter(mapper).write(new Card(7), Card.class))
+        assertThat(UTF_8.decode(new JacksonPayloadConverter(WRAPPING).write(new Card(7), Card.class))
                         .toString())
                 .isEqualTo("{\"Card\":{\"type\":\"card\",\"number\":7}}");
-        requireUnderstood(mapper, mapper);
+        requireUnderstood(WRAPPING, WRAPPING);
+    }
+
+    static Stream<Arguments> valuesOfAnotherClassThanDeclared() {
+        return Stream.of(
+                Arguments.of(int.class, 3),
+                Arguments.of(long.class, 3L),
+                Arguments.of(short.class, (short) 3),
+                Arguments.of(byte.class, (byte) 3),
+                Arguments.of(double.class, 1.5),
+                Arguments.of(float.class, 1.5f),
+                Arguments.of(char.class, 'x'),
+                Arguments.of(boolean.class, true),
+                Arguments.of(Number.class, 3),
+                Arguments.of(Object.class, "tea"),
+                Arguments.of(CharSequence.class, "tea"),
+                Arguments.of(ZoneId.class, ZoneId.of("Europe/Riga")),
+                Arguments.of(Payment.class, new Card(7)),
+                Arguments.of(Payment.class, null));
+    }
+
+    @ParameterizedTest
+    @MethodSource("valuesOfAnotherClassThanDeclared")
+    void wrappedResultIsReadAsItsDeclaredType(Class<?> declared, @Nullable Object value) {
+        JsonCalls calls = new JsonCalls(WRAPPING);
+
+        assertThat(calls.result(calls.result(value, declared), declared)).isEqualTo(value);
+    }
+
+    @Test
+    void recordIsNotReadFromAWrappedResultOfAnotherName() {
+        JsonCalls calls = new JsonCalls(WRAPPING);
+
+        assertThatExceptionOfType(DatabindException.class)
+                .isThrownBy(() -> calls.result(calls.result(new Customer("Ada"), Customer.class), Parcel.class));
     }
 
     record Setting(String name, UnaryOperator<JsonMapper.Builder> change) {
