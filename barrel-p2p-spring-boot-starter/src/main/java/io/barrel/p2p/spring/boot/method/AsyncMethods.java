@@ -30,6 +30,7 @@ final class AsyncMethods {
         Object made = beans.getSingleton(bean);
         if (made != null && !(made instanceof FactoryBean)) {
             return made instanceof Advised proxy
+                    && BehindProxy.overrides(made.getClass(), method)
                     && ProxyAdvice.of(proxy, target, method).anyMatch(AsyncExecutionInterceptor.class::isInstance);
         }
         return beans.containsBean(TaskManagementConfigUtils.ASYNC_ANNOTATION_PROCESSOR_BEAN_NAME)

@@ -7,7 +7,9 @@ import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.TargetSource;
 import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
+import org.springframework.util.ClassUtils;
 
 /**
  * Calls methods of beans. A method that a proxy cannot override is called on the object behind the proxy, because the proxy's own fields
@@ -36,10 +38,12 @@ final class BehindProxy {
 
     /** Whether a proxy of the given class overrides a method. */
     static boolean overrides(Class<?> proxy, Method method) {
-        int modifiers = method.getModifiers();
-        if (Proxy.isProxyClass(proxy) || Modifier.isStatic(modifiers)) {
+        if (Proxy.isProxyClass(proxy) || Modifier.isStatic(method.getModifiers())) {
             return true;
         }
+        // The method of an interface says nothing about its implementation, which may be final.
+        Class<?> extended = ClassUtils.getUserClass(proxy);
+        int modifiers = (extended == proxy ? method : AopUtils.getMostSpecificMethod(method, extended)).getModifiers();
         boolean visible = Modifier.isPublic(modifiers)
                 || Modifier.isProtected(modifiers)
                 || method.getDeclaringClass().getPackage().equals(proxy.getPackage());
