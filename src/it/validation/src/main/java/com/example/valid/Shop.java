@@ -105,6 +105,11 @@ public class Shop {
             return order.item();
         }
 
+        @P2pHandler("misfit")
+        int misfit(@Size(max = 5) Integer number) {
+            return number;
+        }
+
         /** Constraints of a type count where the parameter says so. */
         @P2pHandler("unchecked")
         String unchecked(Order order) {
@@ -164,7 +169,35 @@ public class Shop {
     @P2pService("proxied")
     public static class ProxiedOrderBook extends OrderBook {}
 
-    /** Says other constraints than its interface, which Jakarta Validation does not allow. */
+    public interface Stock<T> {
+
+        int take(T order);
+
+        int count(@Positive int pieces);
+    }
+
+    /** Only the class asks for the validation of an order. */
+    @Component
+    @P2pService("stock")
+    public static class OrderStock implements Stock<Order> {
+
+        @Override
+        public int take(@Valid Order order) {
+            return order.pieces();
+        }
+
+        @Override
+        public int count(int pieces) {
+            return pieces;
+        }
+
+        @P2pHandler("label")
+        String label(@Size(max = 5) String text) {
+            return text;
+        }
+    }
+
+    /** Adds constraints to those of its interface, which Jakarta Validation does not allow by default. */
     @Component
     @P2pService("contradicting")
     public static class Contradicting implements Orders {

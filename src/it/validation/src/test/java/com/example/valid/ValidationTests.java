@@ -114,11 +114,31 @@ class ValidationTests {
     }
 
     @Test
-    void constraintsThatContradictEachOtherAreLoggedAndCheckNothing(CapturedOutput output) {
+    void constraintsOfTheClassAddToThoseOfItsInterface() {
         Orders orders = clients.client(Orders.class, "contradicting");
 
-        assertThat(orders.find("longer than that")).isEqualTo("longer than that");
-        assertThat(output).contains("Orders.find of bean", "is called without validation");
+        assertThat(orders.find("tea")).isEqualTo("tea");
+        assertThat(refusal(() -> orders.find("milk"))).contains("item size must be between 0 and 3");
+        assertThat(refusal(() -> orders.find(" "))).contains("item must not be blank");
+        assertThat(refusal(() -> orders.orderAll(List.of()))).contains("orders must not be empty");
+    }
+
+    interface StockOfOrders extends Shop.Stock<Order> {}
+
+    @Test
+    void validOnTheClassIsCheckedAndSoAreTheOtherMethods() {
+        StockOfOrders stock = clients.client(StockOfOrders.class, "stock");
+
+        assertThat(stock.take(GOOD)).isEqualTo(2);
+        assertThat(refusal(() -> stock.take(BAD))).contains("order.pieces must be greater than 0");
+        assertThat(refusal(() -> stock.count(0))).contains("pieces must be greater than 0");
+        assertThat(refusal(() -> request("label", "longer than that"))).contains("text size must be between 0 and 5");
+    }
+
+    @Test
+    void constraintThatDoesNotFitItsTypeIsLoggedAndChecksNothing(CapturedOutput output) {
+        assertThat(request("misfit", 1234567)).isEqualTo("1234567");
+        assertThat(output).contains("Desk.misfit of bean", "is called without validation");
     }
 
     @Test

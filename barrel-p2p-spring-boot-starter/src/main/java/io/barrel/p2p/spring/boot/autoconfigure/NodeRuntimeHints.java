@@ -30,6 +30,12 @@ final class NodeRuntimeHints implements RuntimeHintsRegistrar {
                         classLoader, "org.springframework.transaction.support.TransactionSynchronization")
                 .registerTypeIfPresent(classLoader, "jakarta.validation.Validator")
                 .registerTypeIfPresent(
+                        classLoader, "jakarta.validation.ValidatorFactory", MemberCategory.INVOKE_PUBLIC_METHODS)
+                .registerTypeIfPresent(
+                        classLoader,
+                        "org.hibernate.validator.HibernateValidatorContext",
+                        MemberCategory.INVOKE_PUBLIC_METHODS)
+                .registerTypeIfPresent(
                         classLoader,
                         "org.springframework.validation.beanvalidation.SpringValidatorAdapter",
                         MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS)

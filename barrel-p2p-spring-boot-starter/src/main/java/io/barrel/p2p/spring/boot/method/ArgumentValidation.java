@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.method;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -14,10 +15,12 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 import org.springframework.validation.annotation.Validated;
@@ -39,18 +42,31 @@ final class ArgumentValidation {
 
     private final String name;
     private final Method method;
-    private final MethodValidator validator;
     private final Class<?>[] groups;
-    private final ValidatedParameters validated;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    private ArgumentValidation(
-            String name, Method method, MethodValidator validator, Class<?>[] groups, ValidatedParameters validated) {
+    /** Replaces the application's validator if that refuses the declarations of the class. */
+    private final Supplier<Optional<Validators>> merging;
+
+    private volatile Validators validators;
+
+    private record Validators(MethodValidator ofMethod, ValidatedParameters ofParameters) {
+
+        static Validators of(Object validator, Class<?> type, Method method) {
+            return new Validators(adapter(validator), new ValidatedParameters(validator, type, method));
+        }
+    }
+
+    private ArgumentValidation(BeanFactory beans, String name, Class<?> type, Method method, Object validator) {
         this.name = name;
         this.method = method;
-        this.validator = validator;
-        this.groups = groups;
-        this.validated = validated;
+        this.groups = groups(type, method);
+        this.validators = Validators.of(validator, type, method);
+        this.merging = SingletonSupplier.of(() -> Optional.ofNullable(
+                        beans instanceof AutowireCapableBeanFactory factory
+                                ? MergingValidator.like(validator, factory)
+                                : null)
+                .map(other -> Validators.of(other, type, method)));
     }
 
     /**
@@ -66,14 +82,7 @@ final class ArgumentValidation {
         }
         ObjectProvider<?> present = beans.getBeanProvider(ClassUtils.resolveClassName(VALIDATOR, classes));
         Object validator = present.orderedStream().findFirst().orElse(null);
-        return validator == null
-                ? null
-                : new ArgumentValidation(
-                        name,
-                        method,
-                        adapter(validator),
-                        groups(type, method),
-                        new ValidatedParameters(validator, type, method));
+        return validator == null ? null : new ArgumentValidation(beans, name, type, method, validator);
     }
 
     /** The validation groups of {@link Validated} on the method or its class; empty for the default group. */
@@ -96,20 +105,9 @@ final class ArgumentValidation {
 
     /** Checks arguments. Throws {@link PayloadException} if they are not valid. */
     void check(Object bean, @Nullable Object[] arguments) throws PayloadException {
-        Object target = behind(bean);
-        Method checked = ClassUtils.getMostSpecificMethod(method, target.getClass());
         String failures;
         try {
-            MethodValidationResult result = validator.validateArguments(
-                    target,
-                    checked,
-                    null,
-                    Arrays.copyOf(arguments, checked.getParameterCount()), // Suspend functions have an additional one.
-                    groups);
-            failures = Stream.concat(texts(result), validated.failures(arguments))
-                    .distinct()
-                    .sorted()
-                    .collect(Collectors.joining(", "));
+            failures = failures(behind(bean), arguments);
         } catch (RuntimeException e) {
             if (isWrongInTheCode(e)) {
                 warn(e);
@@ -120,6 +118,31 @@ final class ArgumentValidation {
         if (!failures.isEmpty()) {
             throw new PayloadException(failures, null);
         }
+    }
+
+    private String failures(Object target, @Nullable Object[] arguments) {
+        Validators first = validators;
+        try {
+            return failures(first, target, arguments);
+        } catch (RuntimeException e) {
+            Validators second = isWrongInTheCode(e) ? merging.get().orElse(first) : first;
+            if (second.equals(first)) {
+                throw e;
+            }
+            validators = second;
+            return failures(second, target, arguments);
+        }
+    }
+
+    private String failures(Validators with, Object target, @Nullable Object[] arguments) {
+        Method checked = ClassUtils.getMostSpecificMethod(method, target.getClass());
+        // Suspend functions have an additional parameter.
+        @Nullable Object[] all = Arrays.copyOf(arguments, checked.getParameterCount());
+        MethodValidationResult result = with.ofMethod().validateArguments(target, checked, null, all, groups);
+        return Stream.concat(texts(result), with.ofParameters().failures(arguments))
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 
     private static Object behind(Object bean) {
