@@ -3,7 +3,7 @@ package io.barrel.p2p.schedule;
 import io.barrel.p2p.claim.GroupNames;
 
 /** Which topics and names reminders may have. */
-final class ReminderNames {
+public final class ReminderNames {
 
     /** Topics that begin like this are kept for the library. */
     private static final String RESERVED = "barrel_p2p:";
@@ -25,7 +25,7 @@ final class ReminderNames {
     }
 
     /** As {@link #check(String)}, for a topic and the name of a reminder. */
-    static void check(String topic, String name) {
+    public static void check(String topic, String name) {
         check(topic);
         NAMES.group(name);
     }

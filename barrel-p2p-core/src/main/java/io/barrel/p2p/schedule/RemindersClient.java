@@ -90,6 +90,12 @@ public final class RemindersClient implements Reminders {
                 });
     }
 
+    /** Throws the {@link IllegalArgumentException} that {@link #schedule} would throw now for a reminder, and schedules nothing. */
+    public void check(Reminder reminder) {
+        reminder.recurrence().ifPresent(recurrence -> read(recurrence.text()));
+        running.get().ifPresent(node -> reminder.state(node.wallMillis()));
+    }
+
     private CompletionStage<Void> copy(String topic, String name) {
         ScheduleEntry entry = view().map(view -> view.topic(topic).get(name)).orElse(null);
         JobState state = entry == null ? null : entry.state();

@@ -1,48 +1,46 @@
 package io.barrel.p2p.spring.boot.messaging;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Sends something after the commit of a transaction. Used by one thread until the transaction has ended. */
-final class AfterCommit implements TransactionSynchronization {
-
-    private static final Logger logger = LoggerFactory.getLogger(P2pTemplate.class);
+/** Does something after the commit of a transaction. Used by one thread until the transaction has ended. */
+final class AfterCommit<T> implements TransactionSynchronization {
 
     private final String what;
-    private final Supplier<CompletionStage<Void>> send;
-    private final CompletableFuture<Void> sent = new CompletableFuture<>();
+    private final Supplier<CompletionStage<T>> action;
+    private final Consumer<Throwable> failed;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
 
-    /** Savepoints that were created after this was registered. A rollback to one of them does not cancel the sending. */
-    private final List<Object> laterSavepoints = new ArrayList<>();
+    /** Savepoints that were created after this was registered. A rollback to one of them does not cancel the action. */
+    private final Set<Object> laterSavepoints = Collections.newSetFromMap(new IdentityHashMap<>(2));
 
     private boolean rolledBack;
 
-    private AfterCommit(String what, Supplier<CompletionStage<Void>> send) {
+    private AfterCommit(String what, Supplier<CompletionStage<T>> action, Consumer<Throwable> failed) {
         this.what = what;
-        this.send = send;
+        this.action = action;
+        this.failed = failed;
     }
 
-    /**
-     * Sends after the commit of the current thread's transaction, or at once if there is none.
-     *
-     * @param what what is done, as messages name it, such as {@code publish to news}
-     */
-    static CompletionStage<Void> send(String what, Supplier<CompletionStage<Void>> send) {
-        if (!TransactionSynchronizationManager.isSynchronizationActive()
-                || !TransactionSynchronizationManager.isActualTransactionActive()) {
-            return send.get();
-        }
-        AfterCommit later = new AfterCommit(what, send);
+    static boolean isInTransaction() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    /** As {@link Transactions#afterCommit}, for a thread that is in a transaction. */
+    static <T> CompletionStage<T> register(
+            String what, Supplier<CompletionStage<T>> action, Consumer<Throwable> failed) {
+        AfterCommit<T> later = new AfterCommit<>(what, action, failed);
         TransactionSynchronizationManager.registerSynchronization(later);
-        return later.sent;
+        return later.result;
     }
 
     @Override
@@ -59,32 +57,29 @@ final class AfterCommit implements TransactionSynchronization {
     @Override
     public void afterCompletion(int status) {
         if (rolledBack || status == STATUS_ROLLED_BACK) {
-            sent.completeExceptionally(
+            result.completeExceptionally(
                     new CancellationException("Did not " + what + ": the transaction was rolled back"));
         } else if (status != STATUS_COMMITTED) {
-            sent.completeExceptionally(new CancellationException(
+            result.completeExceptionally(new CancellationException(
                     "Did not " + what + ": it is not known whether the transaction was committed"));
-        } else if (!sent.isDone()) {
+        } else if (!result.isDone()) {
             begin();
         }
     }
 
     private void begin() {
-        CompletionStage<Void> sending;
+        CompletionStage<T> begun;
         try {
-            sending = send.get();
+            begun = action.get();
         } catch (RuntimeException e) {
-            sending = CompletableFuture.failedStage(e);
+            begun = CompletableFuture.failedStage(e);
         }
-        sending.whenComplete((nothing, failure) -> {
+        begun.whenComplete((value, failure) -> {
             if (failure == null) {
-                sent.complete(null);
+                result.complete(value);
             } else {
-                // Logged, because it is too late for a rollback and most callers do not look at the result.
-                logger.atWarn()
-                        .setCause(failure)
-                        .log("The transaction was committed, but this node could not {}", what);
-                sent.completeExceptionally(failure);
+                failed.accept(failure);
+                result.completeExceptionally(failure);
             }
         });
     }

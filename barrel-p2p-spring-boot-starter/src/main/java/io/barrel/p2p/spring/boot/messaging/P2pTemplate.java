@@ -19,10 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.ParameterizedTypeReference;
-import org.springframework.util.ClassUtils;
 
 /**
  * Sends objects to methods with {@link io.barrel.p2p.spring.boot.listener.P2pListener} and {@link P2pHandler}, and reads their replies. Any
@@ -38,8 +37,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class P2pTemplate {
 
-    private static final boolean TRANSACTIONS = ClassUtils.isPresent(
-            "org.springframework.transaction.support.TransactionSynchronization", P2pTemplate.class.getClassLoader());
+    private static final Transactions transactions = new Transactions(LoggerFactory.getLogger(P2pTemplate.class));
 
     private final Gossip gossip;
     private final Messaging messaging;
@@ -92,18 +90,14 @@ public final class P2pTemplate {
     public CompletionStage<Void> publishAfterCommit(String topic, @Nullable Object payload) {
         Topics.requireUserTopic(topic);
         ByteBuffer copy = copy(payload);
-        return afterCommit("publish to " + topic, () -> gossip.publish(topic, copy));
+        return transactions.afterCommit("publish to " + topic, () -> gossip.publish(topic, copy));
     }
 
     /** As {@link #send}, after the commit of the calling thread's transaction: see {@link #publishAfterCommit}. */
     public CompletionStage<Void> sendAfterCommit(NodeId to, String address, @Nullable Object payload) {
         Addresses.require(address);
         ByteBuffer copy = copy(payload);
-        return afterCommit("send to " + address + " of " + to, () -> messaging.send(to, address, copy));
-    }
-
-    private static CompletionStage<Void> afterCommit(String what, Supplier<CompletionStage<Void>> send) {
-        return TRANSACTIONS ? AfterCommit.send(what, send) : send.get();
+        return transactions.afterCommit("send to " + address + " of " + to, () -> messaging.send(to, address, copy));
     }
 
     /** The payload for an object. It is a copy, because the caller may change the object afterwards. */

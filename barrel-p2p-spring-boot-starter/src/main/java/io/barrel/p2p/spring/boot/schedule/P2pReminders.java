@@ -2,8 +2,11 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.ReminderNames;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.schedule.RemindersClient;
+import io.barrel.p2p.spring.boot.messaging.Transactions;
 import io.barrel.p2p.spring.boot.messaging.TypedPayloads;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadException;
@@ -11,7 +14,11 @@ import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import io.barrel.p2p.spring.boot.method.RawPayload;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reminders about objects, which {@link ReminderListener} methods get. The objects are written as
@@ -20,8 +27,14 @@ import java.util.concurrent.CompletionStage;
  */
 public final class P2pReminders {
 
+    private static final Logger logger = LoggerFactory.getLogger(P2pReminders.class);
+    private static final Transactions transactions = new Transactions(LoggerFactory.getLogger(P2pReminders.class));
+
     private final Reminders reminders;
     private final TypedPayloads payloads;
+
+    /** The methods whose call in a transaction was logged. */
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     P2pReminders(Reminders reminders, PayloadWriter writer, PayloadConverter converter) {
         this.reminders = reminders;
@@ -29,21 +42,79 @@ public final class P2pReminders {
     }
 
     /**
-     * As {@link Reminders#schedule}.
+     * As {@link Reminders#schedule}. It takes effect at once and stays after a rollback, so the first call in a transaction logs a
+     * warning: see {@link #scheduleAfterCommit}.
      *
      * @param about what the reminder is about; at most {@value Reminder#MAX_PAYLOAD} bytes when written
      * @throws IllegalArgumentException if it cannot be written, or has too many bytes
      */
     public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object about) {
-        return reminders.schedule(
-                topic,
-                name,
-                reminder.payload(RawPayload.bytes(payloads.of(about).duplicate())));
+        CompletionStage<Void> result = reminders.schedule(topic, name, withPayload(reminder, about));
+        warnInTransaction("schedule", topic);
+        return result;
     }
 
-    /** As {@link Reminders#cancel}. */
+    /**
+     * As {@link #schedule}, after the commit of the calling thread's transaction, so that the listener can read what it wrote; at once if
+     * there is no transaction. Reactive transactions are not bound to a thread and are not noticed. The payload is written before this
+     * method returns; the delay of {@link Reminder#in} counts from the commit. The calls of one transaction take effect in their order.
+     * If the process dies right after the commit, the reminder is not scheduled.
+     *
+     * @return as {@link #schedule}; fails with {@link java.util.concurrent.CancellationException} if the transaction is rolled back, also
+     *     to an earlier savepoint, and nothing is scheduled. A failure after the commit is logged, too. If it is cancelled before the
+     *     commit, nothing is scheduled. Do not wait for it within the transaction
+     * @throws IllegalArgumentException if the topic, the name or the recurrence is not valid, or the payload cannot be written or has too
+     *     many bytes
+     */
+    public CompletionStage<Void> scheduleAfterCommit(String topic, String name, Reminder reminder, Object about) {
+        ReminderNames.check(topic, name);
+        Reminder complete = withPayload(reminder, about);
+        if (reminders instanceof RemindersClient client) {
+            client.check(complete);
+        }
+        return transactions.afterCommit(what("schedule", topic, name), () -> reminders.schedule(topic, name, complete));
+    }
+
+    private Reminder withPayload(Reminder reminder, Object about) {
+        return reminder.payload(RawPayload.bytes(payloads.of(about).duplicate()));
+    }
+
+    /**
+     * As {@link Reminders#cancel}. It takes effect at once and stays after a rollback, so the first call in a transaction logs a warning:
+     * see {@link #cancelAfterCommit}.
+     */
     public CompletionStage<Cancelled> cancel(String topic, String name) {
-        return reminders.cancel(topic, name);
+        CompletionStage<Cancelled> result = reminders.cancel(topic, name);
+        warnInTransaction("cancel", topic);
+        return result;
+    }
+
+    /**
+     * As {@link #cancel}, after the commit of the calling thread's transaction: see {@link #scheduleAfterCommit}. Until then the reminder
+     * may still fire.
+     *
+     * @throws IllegalArgumentException if the topic or the name is not valid
+     */
+    public CompletionStage<Cancelled> cancelAfterCommit(String topic, String name) {
+        ReminderNames.check(topic, name);
+        return transactions.afterCommit(what("cancel", topic, name), () -> reminders.cancel(topic, name));
+    }
+
+    private static String what(String verb, String topic, String name) {
+        return verb + " the reminder " + name + " of the topic " + topic;
+    }
+
+    private void warnInTransaction(String method, String topic) {
+        if (transactions.isActive() && warned.add(method)) {
+            logger.atWarn()
+                    .addKeyValue("topic", topic)
+                    .log(
+                            "P2pReminders.{} was called in a transaction, for the topic {}: it takes effect before the commit and"
+                                    + " stays after a rollback. Use {}AfterCommit. This is logged once",
+                            method,
+                            topic,
+                            method);
+        }
     }
 
     /** As {@link Reminders#comeNow}. */

@@ -11,12 +11,18 @@ import static org.mockito.Mockito.verify;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.spring.boot.method.PayloadConverter;
+import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.BeanUtils;
+import org.springframework.core.OverridingClassLoader;
+import org.springframework.test.util.ReflectionTestUtils;
 
 class P2pRemindersTests {
 
@@ -34,6 +40,39 @@ class P2pRemindersTests {
         typed.schedule("t", "a", tomorrow, about);
         typed.schedule("t", "a", tomorrow, about);
         verify(reminders, times(2)).schedule("t", "a", tomorrow.payload(new byte[] {1, 2}));
+    }
+
+    @Test
+    void withoutSpringTxEverythingTakesEffectAtOnce() throws ClassNotFoundException {
+        ClassLoader withoutTx = new OverridingClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected boolean isEligibleForOverriding(String name) {
+                return name.startsWith("io.barrel.p2p.spring.boot.schedule.")
+                        || name.startsWith("io.barrel.p2p.spring.boot.messaging.");
+            }
+
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.startsWith("org.springframework.transaction.")) {
+                    throw new ClassNotFoundException(name);
+                }
+                return super.loadClass(name, resolve);
+            }
+        };
+        Object isolated = BeanUtils.instantiateClass(
+                withoutTx.loadClass(P2pReminders.class.getName()).getDeclaredConstructors()[0],
+                reminders,
+                mock(PayloadWriter.class),
+                mock(PayloadConverter.class));
+        Reminder tomorrow = Reminder.in(Duration.ofDays(1));
+
+        for (String suffix : List.of("", "AfterCommit")) {
+            ReflectionTestUtils.invokeMethod(isolated, "schedule" + suffix, "t", "a", tomorrow, new byte[] {1});
+            ReflectionTestUtils.invokeMethod(isolated, "cancel" + suffix, "t", "a");
+        }
+
+        verify(reminders, times(2)).schedule("t", "a", tomorrow.payload(new byte[] {1}));
+        verify(reminders, times(2)).cancel("t", "a");
     }
 
     @Test
