@@ -44,7 +44,7 @@ final class HandlerCalls {
      */
     @Nullable
     ExchangeInput call(Delivery delivery, Message message) {
-        MessageHandler handler = handlers.find(message.address());
+        MessageHandler handler = handlers.find(message);
         if (handler == null) {
             return new ExchangeInput.Failed(
                     delivery, MessagingFailure.NO_HANDLER, "that node has no handler for this address any more");

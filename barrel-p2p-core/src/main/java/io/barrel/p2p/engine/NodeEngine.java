@@ -333,6 +333,11 @@ public final class NodeEngine
     }
 
     @Override
+    public NodeId name() {
+        return parts.self().node();
+    }
+
+    @Override
     public boolean isSelf(NodeId node) {
         return parts.self().node().equals(node);
     }

@@ -75,11 +75,22 @@ final class EarlyCalls {
             ByteBuffer payload,
             Duration timeout,
             BiFunction<ByteBuffer, Duration, CompletionStage<T>> call) {
+        return call(service, payload, timeout, timeout, call);
+    }
+
+    /** The same for a call that waits for only a part of its timeout, because it can be made without the members. */
+    <T> CompletionStage<T> call(
+            String service,
+            ByteBuffer payload,
+            Duration longestWait,
+            Duration timeout,
+            BiFunction<ByteBuffer, Duration, CompletionStage<T>> call) {
         if (!empty || mayBeKnownSoon.test(service)) {
             ByteBuffer copy = ByteBuffer.allocate(payload.remaining())
                     .put(payload.duplicate())
                     .flip();
-            Waiting<T> early = new Waiting<>(service, copy, nanos.getAsLong() + timeout.toNanos(), call);
+            long now = nanos.getAsLong();
+            Waiting<T> early = new Waiting<>(service, copy, now + longestWait.toNanos(), now + timeout.toNanos(), call);
             if (add(early)) {
                 return early.result;
             }
@@ -117,7 +128,7 @@ final class EarlyCalls {
         long now = nanos.getAsLong();
         return waiting.stream()
                 .filter(early ->
-                        early.deadlineNanos - now <= 0 || !unknown.computeIfAbsent(early.service, mayBeKnownSoon::test))
+                        early.dueNanos - now <= 0 || !unknown.computeIfAbsent(early.service, mayBeKnownSoon::test))
                 .toList();
     }
 
@@ -135,6 +146,7 @@ final class EarlyCalls {
         private final String service;
         private final ByteBuffer payload;
         private final int size;
+        private final long dueNanos;
         private final long deadlineNanos;
         private final BiFunction<ByteBuffer, Duration, CompletionStage<T>> call;
         private final CompletableFuture<T> result = new CompletableFuture<>();
@@ -143,11 +155,13 @@ final class EarlyCalls {
         Waiting(
                 String service,
                 ByteBuffer payload,
+                long dueNanos,
                 long deadlineNanos,
                 BiFunction<ByteBuffer, Duration, CompletionStage<T>> call) {
             this.service = service;
             this.payload = payload;
             this.size = payload.remaining();
+            this.dueNanos = dueNanos;
             this.deadlineNanos = deadlineNanos;
             this.call = call;
         }

@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 /** What {@link ServiceRegistryClient} needs from a running node. Any thread. */
 public interface ServicePort extends PartPort {
 
+    /** The name of this node. */
+    NodeId name();
+
     /** Whether the node is this one. */
     boolean isSelf(NodeId node);
 

@@ -11,6 +11,7 @@ import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +25,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The registry of a node that may be started and stopped. After a restart the node offers its services again. Any thread. */
-public final class ServiceRegistryClient implements ServiceRegistry {
+public final class ServiceRegistryClient implements ServiceRegistry, LocalServices {
 
     /** How long after the start the first contact may be dialled: its name is looked up before. */
     private static final Duration FIRST_CONTACT = Duration.ofSeconds(3);
@@ -125,6 +127,44 @@ public final class ServiceRegistryClient implements ServiceRegistry {
     }
 
     @Override
+    public Subscription registerLocally(String service, MessageHandler handler) {
+        ServiceNames.require(service, Map.of());
+        return handlers.addLocal(
+                ServiceNames.address(service),
+                handler,
+                from -> running.get().filter(node -> node.isSelf(from)).isPresent());
+    }
+
+    private boolean isLocal(String service) {
+        return handlers.hasLocal(ServiceNames.address(service));
+    }
+
+    /** The instances that a call may go to. Those of this node count before the loop has listed them, local ones if there is no other. */
+    private List<ServiceInstance> callable(String service) {
+        ServicePort node = running.get().orElse(null);
+        if (node == null) {
+            return List.of();
+        }
+        // Read first: a local service ends after it was registered.
+        boolean local = isLocal(service);
+        Map<String, String> own = offered.get(service);
+        List<ServiceInstance> listed = view(node).lookup(service);
+        boolean add = listed.isEmpty()
+                ? own != null || local
+                : own != null && !node.isSelf(listed.get(0).node());
+        if (!add) {
+            return listed;
+        }
+        ServiceInstance self = new ServiceInstance(service, node.name(), own == null ? Map.of() : own, Instant.EPOCH);
+        return Stream.concat(Stream.of(self), listed.stream()).toList();
+    }
+
+    /** A call that this node can handle itself keeps half of its time for that. */
+    private Duration longestWait(String service, Duration timeout) {
+        return isLocal(service) ? timeout.dividedBy(2) : timeout;
+    }
+
+    @Override
     public List<ServiceInstance> lookup(String service) {
         lookedUp();
         return instances(service);
@@ -144,11 +184,10 @@ public final class ServiceRegistryClient implements ServiceRegistry {
     @Override
     public Optional<ServiceInstance> whereis(String service) {
         lookedUp();
-        return instance(service);
+        return preferred(instances(service));
     }
 
-    private Optional<ServiceInstance> instance(String service) {
-        List<ServiceInstance> instances = instances(service);
+    private Optional<ServiceInstance> preferred(List<ServiceInstance> instances) {
         return instances.isEmpty() ? Optional.empty() : Optional.of(nearest(unsuspected(instances)));
     }
 
@@ -227,8 +266,8 @@ public final class ServiceRegistryClient implements ServiceRegistry {
             Duration timeout,
             InstanceChoice choice,
             boolean repeatable) {
-        return awaitable(early.call(service, payload, timeout, (sent, left) -> {
-            List<ServiceInstance> instances = instances(service);
+        return awaitable(early.call(service, payload, longestWait(service, timeout), timeout, (sent, left) -> {
+            List<ServiceInstance> instances = callable(service);
             if (instances.isEmpty()) {
                 return CompletableFuture.failedFuture(nobody(service));
             }
@@ -282,6 +321,7 @@ public final class ServiceRegistryClient implements ServiceRegistry {
         ServicePort node = running.get().orElse(null);
         return node != null
                 && view(node).lookup(service).isEmpty()
+                && !offered.containsKey(service)
                 && (node.isCatchingUp()
                         || (node.isJoining() && nanos.getAsLong() - startedNanos < FIRST_CONTACT.toNanos()));
     }
@@ -294,7 +334,7 @@ public final class ServiceRegistryClient implements ServiceRegistry {
     @Override
     public CompletionStage<Void> cast(String service, ByteBuffer payload, Map<String, String> context) {
         return early.call(service, payload, LONGEST_WAIT, (sent, left) -> {
-            ServiceInstance instance = instance(service).orElse(null);
+            ServiceInstance instance = preferred(callable(service)).orElse(null);
             if (instance == null) {
                 ignorance().ifPresent(reason -> notRunning.warn("call " + service, reason));
                 return CompletableFuture.failedFuture(nobody(service));

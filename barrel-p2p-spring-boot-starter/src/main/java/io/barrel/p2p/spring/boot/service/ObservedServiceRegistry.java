@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.service;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.service.InstanceChoice;
+import io.barrel.p2p.service.LocalServices;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A registry whose calls and handlers are observed; a call that is tried with several instances is one observation. */
-public final class ObservedServiceRegistry implements ServiceRegistry {
+public final class ObservedServiceRegistry implements ServiceRegistry, LocalServices {
 
     private final ServiceRegistry services;
     private final MessageObservations observations;
@@ -32,6 +33,13 @@ public final class ObservedServiceRegistry implements ServiceRegistry {
     @Override
     public Subscription register(String service, Map<String, String> metadata, MessageHandler handler) {
         return services.register(service, metadata, observations.observed(handler));
+    }
+
+    @Override
+    public Subscription registerLocally(String service, MessageHandler handler) {
+        return services instanceof LocalServices local
+                ? local.registerLocally(service, observations.observed(handler))
+                : () -> {};
     }
 
     @Override

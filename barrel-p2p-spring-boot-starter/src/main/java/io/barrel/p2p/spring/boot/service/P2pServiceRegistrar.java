@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.service;
 
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.service.LocalServices;
 import io.barrel.p2p.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.health.Readiness;
@@ -26,7 +28,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Offers the {@link P2pService} beans while the application accepts traffic. */
+/** Offers the {@link P2pService} beans while the application accepts traffic. Until it first does, only its own calls reach them. */
 public final class P2pServiceRegistrar extends BeanRegistrar {
 
     private static final String REMEDY =
@@ -38,6 +40,7 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
     private final Supplier<JsonMapper> mapper;
     private final Supplier<Readiness> readiness;
     private final Map<String, OfferedService> services = new LinkedHashMap<>();
+    private final List<Subscription> local = new ArrayList<>();
     private boolean started;
 
     /**
@@ -71,6 +74,9 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
     @Override
     public synchronized void start() {
         started = true;
+        if (!services.isEmpty() && registry.get() instanceof LocalServices own) {
+            services.forEach((name, service) -> local.add(own.registerLocally(name, service)));
+        }
         follow();
     }
 
@@ -91,6 +97,10 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
             super.start();
         } else if (!offer && super.isRunning()) {
             super.stop();
+        }
+        if (offer || !started) {
+            local.forEach(Subscription::close);
+            local.clear();
         }
     }
 
