@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.browser.Browser;
+import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.test.QuicCluster;
 import io.barrel.p2p.test.TestCluster;
@@ -126,11 +127,18 @@ class WholeClusterIT extends InBrowserTest {
     void gossipTreeHasLazyEdgesOnceBroadcastsWent() {
         awaitPage(() -> {
             others().nodes().forEach(node -> node.p2p().gossip().publish("news", new byte[100]));
-            assertThat(page().rows("gossip", "Edges of this node"))
-                    .anyMatch(row -> row.endsWith(" | eager | sent in full"))
-                    .anyMatch(row -> row.endsWith(" | lazy | announced by id"));
+            assertThat(page().panel("overlay")).matches("(?s).*: [1-9]\\d* eager, [1-9]\\d* lazy\\..*");
         });
-        awaitPage(() -> assertThat(page().panel("overlay")).matches("(?s).*: [1-9]\\d* eager, [1-9]\\d* lazy\\..*"));
+        // All edges of one node may belong to the tree.
+        awaitPage(() -> {
+            GossipStatus status = application().node().gossip().status();
+            assertThat(page().rows("gossip", "Edges of this node"))
+                    .isNotEmpty()
+                    .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                    status.eager().stream().map(peer -> peer + " | eager | sent in full"),
+                                    status.lazy().stream().map(peer -> peer + " | lazy | announced by id"))
+                            .toList());
+        });
     }
 
     @Test
