@@ -22,13 +22,17 @@ final class ReleasedCore extends URLClassLoader {
     }
 
     StateNode start(String name, Path directory, List<String> contacts, Clock clock, int speed) {
+        return (StateNode) create(StateNodeProgram.class, name, directory, contacts, clock, speed);
+    }
+
+    /** Calls the only constructor of a program, whose class is loaded anew for the released core. */
+    Object create(Class<?> program, Object... arguments) {
         try {
-            Constructor<?> program = loadClass(StateNodeProgram.class.getName())
-                    .getDeclaredConstructor(String.class, Path.class, List.class, Clock.class, int.class);
-            program.setAccessible(true);
-            return (StateNode) program.newInstance(name, directory, contacts, clock, speed);
+            Constructor<?> constructor = loadClass(program.getName()).getDeclaredConstructors()[0];
+            constructor.setAccessible(true);
+            return constructor.newInstance(arguments);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("The released node " + name + " did not start", e);
+            throw new IllegalStateException(program.getSimpleName() + " did not start on the released core", e);
         }
     }
 
