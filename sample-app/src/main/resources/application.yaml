@@ -19,6 +19,7 @@ sample:
 barrel:
   p2p:
     cluster-name: sample
+    scope: application
     cookie: sample-only-choose-a-secret-of-your-own
     listen-port: ${server.port}
     # What the pages of the other nodes tell of this one: the port of its own page, and the process to kill.

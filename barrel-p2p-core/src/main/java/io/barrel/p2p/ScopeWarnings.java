@@ -4,18 +4,11 @@ import io.barrel.p2p.claim.Sharing;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.scope.NameConflict.Kind;
 import io.barrel.p2p.scope.NameConflicts;
-import io.barrel.p2p.wire.NodeId;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Warns of names that this node shares with another application, or may share. On the loop. */
+/** Reports the groups of claims that this node shares with another application, or may share, by kind and name. On the loop. */
 final class ScopeWarnings {
-
-    private static final Logger log = LoggerFactory.getLogger(NameConflicts.class);
 
     /** How the groups of each kind begin. A lock is an election, so it comes first. */
     private static final List<Map.Entry<String, Kind>> KINDS = List.of(
@@ -24,10 +17,7 @@ final class ScopeWarnings {
             Map.entry("shards:", Kind.SHARDS),
             Map.entry("job:", Kind.JOB));
 
-    private static final int MOST_NODES = 100;
-
     private final NameConflicts conflicts;
-    private final Set<NodeId> warned = new HashSet<>();
 
     ScopeWarnings(NameConflicts conflicts) {
         this.conflicts = conflicts;
@@ -53,21 +43,6 @@ final class ScopeWarnings {
         } else {
             conflicts.replace(kind, name, sharing.conflicts());
         }
-        for (NodeId node : sharing.unknown()) {
-            if (warned.size() < MOST_NODES && warned.add(node)) {
-                log.atWarn()
-                        .addKeyValue("kind", kind.word())
-                        .addKeyValue("conflictingName", name)
-                        .addKeyValue("peer", node)
-                        .log(
-                                "{} uses the {} name {} without a scope, and its application is not known, so this node"
-                                        + " shares its names with it. That is right during a rolling update of this"
-                                        + " application. If it runs another one, upgrade it and set its"
-                                        + " spring.application.name",
-                                node,
-                                kind.word(),
-                                name);
-            }
-        }
+        sharing.unknown().forEach(node -> conflicts.reportUnknown(kind, name, node));
     }
 }

@@ -1,7 +1,9 @@
 package io.barrel.p2p.scope;
 
 import io.barrel.p2p.scope.NameConflict.Kind;
+import io.barrel.p2p.wire.NodeId;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,6 +23,8 @@ public final class NameConflicts {
             .thenComparing(NameConflict::name)
             .thenComparing(NameConflict::application));
 
+    private final Set<NodeId> unknown = new HashSet<>();
+
     /** Creates it without conflicts, for a node with that scope. */
     public NameConflicts(Scope scope) {
         this.scope = scope;
@@ -39,6 +43,24 @@ public final class NameConflicts {
                                     + " or the same other word to share them on purpose",
                             scope.application().orElse("of this node"),
                             application,
+                            kind.word(),
+                            name);
+        }
+    }
+
+    /** This node has a scope, and shares that name with a node whose application is not known. Logged once for each node. */
+    public synchronized void reportUnknown(Kind kind, String name, NodeId node) {
+        if (unknown.size() < MOST && unknown.add(node)) {
+            log.atWarn()
+                    .addKeyValue("kind", kind.word())
+                    .addKeyValue("conflictingName", name)
+                    .addKeyValue("peer", node)
+                    .log(
+                            "{} uses the {} name {} without a scope, and its application is not known, so this node"
+                                    + " shares its names with it. That is right during a rolling update of this"
+                                    + " application. If it runs another one, upgrade it and set its"
+                                    + " spring.application.name",
+                            node,
                             kind.word(),
                             name);
         }

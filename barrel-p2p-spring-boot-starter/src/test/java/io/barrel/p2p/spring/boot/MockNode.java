@@ -32,6 +32,7 @@ import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.roster.Suspicion;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.KeySuccession;
@@ -155,6 +156,7 @@ public final class MockNode {
         services.stub();
         leaders.stub();
         maps.stub();
+        given(node.scope()).willReturn(Scope.NONE);
         given(node.leaders()).willReturn(leaders.elections);
         given(node.shards()).willReturn(leaders.shards);
         given(node.schedules()).willReturn(leaders.schedules);

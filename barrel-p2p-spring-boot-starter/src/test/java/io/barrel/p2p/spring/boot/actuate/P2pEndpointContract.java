@@ -105,6 +105,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
                  "members": {"alive": 1, "suspect": 0, "dead": 1, "left": 0},
                  "sync": {"state": "synchronized", "progress": 1.0, "entries": 10, "expectedEntries": 40, "tombstones": 0,
                           "horizon": "2025-12-23T03:04:05Z", "bytes": 0, "maxBytes": 0, "setAside": 0},
+                 "scope": {"conflicts": []},
                  "services": 1, "leaders": 2, "shards": 1, "schedules": 1, "reminders": 1, "maps": 1, "caches": 0,
                  "connections": 1, "access": "read_only"}""".formatted(AUTH));
         unrestricted = true;

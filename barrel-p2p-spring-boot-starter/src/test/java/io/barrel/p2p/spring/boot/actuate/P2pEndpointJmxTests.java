@@ -42,6 +42,7 @@ class P2pEndpointJmxTests {
                             "gossip",
                             "services",
                             "service",
+                            "scope",
                             "leaders",
                             "leader",
                             "shards",

@@ -110,7 +110,7 @@ class GettingStartedTests {
                 }
             }
         }
-        assertThat(properties).hasSize(3);
+        assertThat(properties).hasSize(5);
         return properties;
     }
 
