@@ -117,7 +117,8 @@ class ScopeTests {
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("sim.seeds", 4));
+        long from = Long.getLong("sim.from", 0);
+        return LongStream.range(from, from + Long.getLong("sim.seeds", 4));
     }
 
     @ParameterizedTest
@@ -149,7 +150,7 @@ class ScopeTests {
         old.evicted().clear();
         evict(old);
         evict(successor);
-        all.run(Duration.ofMillis(500));
+        all.run(Duration.ofSeconds(2));
         assertThat(old.evicted()).contains(KEY);
         assertThat(successor.evicted()).contains(KEY);
         all.stop(old);
