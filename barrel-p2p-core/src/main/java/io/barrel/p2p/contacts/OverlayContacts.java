@@ -46,6 +46,8 @@ public final class OverlayContacts {
 
     private ContactAttempts last = current;
     private volatile TriedContacts attempts = TriedContacts.NONE;
+    /** The results of the search that keeps a node with neighbours from its first synchronization. */
+    private volatile TriedContacts outnumbering = TriedContacts.NONE;
 
     /** Takes the result of a search that has found nobody. */
     @FunctionalInterface
@@ -56,8 +58,9 @@ public final class OverlayContacts {
          *
          * @param none whether there was none at all
          * @param refused whether one has refused this node, or was refused by it
+         * @param outnumbered whether this node has neighbours, and at least as many have done so as it knows living members
          */
-        void tried(boolean none, boolean refused);
+        void tried(boolean none, boolean refused, boolean outnumbered);
     }
 
     /**
@@ -106,7 +109,13 @@ public final class OverlayContacts {
 
     /** The results of the contacts tried last. Any thread. */
     public TriedContacts attempts() {
-        return attempts;
+        TriedContacts tried = attempts;
+        return tried.equals(TriedContacts.NONE) ? outnumbering : tried;
+    }
+
+    /** The synchronization of the node has changed, so the refusals that were in its way are out of date. */
+    public void syncChanged() {
+        outnumbering = TriedContacts.NONE;
     }
 
     /** How many contacts there were to try when last asked; negative before that. */
@@ -164,7 +173,7 @@ public final class OverlayContacts {
                 known = tried.known();
                 tried(tried);
                 feed.accept(new MembershipInput.NoContact());
-                exhausted.tried(tried.isEmpty(), tried.refused() > 0);
+                exhausted.tried(tried.isEmpty(), tried.refused() > 0, isOutnumbered(tried));
             }
         });
     }
@@ -176,8 +185,16 @@ public final class OverlayContacts {
         }
     }
 
-    /** Tries a contact that was never met and is not a member, because it may belong to another part of the cluster. */
-    public void seekStranger() {
+    private boolean isOutnumbered(ContactAttempts tried) {
+        return membership.activeCount() > 0 && tried.refused() >= Math.max(2, roster.count(MemberStatus.ALIVE));
+    }
+
+    /**
+     * Tries a contact that was never met and is not a member, because it may belong to another part of the cluster.
+     *
+     * @param beforeSync whether the first synchronization waits for the result
+     */
+    public void seekStranger(boolean beforeSync) {
         Set<NodeId> names = new HashSet<>();
         Set<PeerAddress> addresses = new HashSet<>();
         for (Member member : roster.members()) {
@@ -200,7 +217,11 @@ public final class OverlayContacts {
                 log.atDebug()
                         .addKeyValue("node", self)
                         .log("No contact that was not met before, of {} to try", attempts.known());
-                exhausted.tried(false, attempts.refused() > 0);
+                boolean outnumbered = isOutnumbered(attempts);
+                if (beforeSync) {
+                    outnumbering = outnumbered ? attempts.now() : TriedContacts.NONE;
+                }
+                exhausted.tried(false, attempts.refused() > 0, outnumbered);
             }
         });
     }

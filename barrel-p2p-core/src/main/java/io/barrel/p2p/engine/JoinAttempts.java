@@ -5,7 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The results of the contacts that a node without neighbours tried last.
+ * The results of the contacts that a node without neighbours tried last. A node with neighbours has them too while it has
+ * never been synchronized, and at least as many contacts refuse it as it knows living members.
  *
  * @param contacts how many there were to try, without this node itself
  * @param refused how many of them answered, and refused this node or were refused by it
@@ -14,7 +15,7 @@ import java.util.Map;
  */
 public record JoinAttempts(int contacts, int refused, Map<String, String> reasons) {
 
-    /** Before the first attempt, or for a node with neighbours. */
+    /** Before the first attempt, or for a node that has joined. */
     public static final JoinAttempts NONE = new JoinAttempts(0, 0, Map.of());
 
     /** Copies the reasons and keeps their order. */

@@ -15,7 +15,8 @@ import java.time.Instant;
  * @param version of this library
  * @param startedAt when it was started
  * @param dataDir its data directory
- * @param attempts the results of the contacts it tried last, while it has no neighbours
+ * @param attempts the results of the contacts it tried last, while it has no neighbours or their refusals keep it from its first
+ *     synchronization
  * @param catchingUp whether it has just started and is still learning which members there are and what services they offer:
  *     at most 3 s if no contact answers, otherwise 10 s, and another 10 s after a contact has accepted it
  * @param departedPeers how many of its active peers have left the cluster in order and were not replaced, counted since it last

@@ -385,6 +385,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         } else if (output instanceof NodeOutput.Keep keep) {
             parts.kept().accept(keep);
         } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
+            contacts.syncChanged();
             parts.sync().accept(output);
         } else if (output instanceof NodeOutput.FindContact find) {
             contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
@@ -393,7 +394,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         } else if (output instanceof NodeOutput.SeekContact) {
             contacts.seek();
         } else if (output instanceof NodeOutput.SeekStranger || output instanceof NodeOutput.TryContacts) {
-            contacts.seekStranger();
+            contacts.seekStranger(output instanceof NodeOutput.TryContacts);
         } else if (output instanceof NodeOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
             parts.adoption().accept(incarnation);
@@ -419,8 +420,9 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         }
     }
 
-    private void contactsTried(boolean none, boolean refused) {
-        feed(new NodeInput.ContactsTried(refused ? ContactsResult.REFUSED : parts.unanswered(none)));
+    private void contactsTried(boolean none, boolean refused, boolean outnumbered) {
+        ContactsResult refusal = outnumbered ? ContactsResult.OUTNUMBERED : ContactsResult.REFUSED;
+        feed(new NodeInput.ContactsTried(refused ? refusal : parts.unanswered(none)));
     }
 
     private void fired(NodeTimer timer) {

@@ -12,5 +12,10 @@ public enum ContactsResult {
     /** The contacts are silent, or their sources cannot tell that there is none. */
     UNANSWERED,
     /** A contact has refused this node or was refused by it, so another node runs. */
-    REFUSED
+    REFUSED,
+    /**
+     * This node has neighbours, but at least as many contacts have refused it as it knows living members, itself included. The
+     * cluster is probably on their side.
+     */
+    OUTNUMBERED
 }

@@ -184,6 +184,11 @@ final class Synchronizer implements SyncListener {
     }
 
     private void contactsTried(ContactsResult result) {
+        if (result == ContactsResult.OUTNUMBERED && !complete && !full && !left) {
+            refused = true;
+            contactsTried = false;
+            return;
+        }
         contactsTriedAt = contactsTried ? contactsTriedAt : now;
         contactsTried = true;
         boolean waitsAlone = !complete && !full && !left && !hasNeighbours();
@@ -210,12 +215,10 @@ final class Synchronizer implements SyncListener {
         }
         if (refused) {
             progressAt = now;
-        } else if (complete
-                && neighbours.isEmpty()
-                && !paused
-                && !ports.hasPeers().getAsBoolean()) {
+        }
+        if (complete && neighbours.isEmpty() && !paused && !ports.hasPeers().getAsBoolean()) {
             becomeSynchronized();
-        } else if (!neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
+        } else if (!refused && !neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, store.counted(), offered);
             becomeSynchronized();
             outputs.accept(new SyncOutput.Report(timedOut));
