@@ -114,7 +114,7 @@ public final class MockNode {
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile NodeState state = NodeState.JOINED;
     private volatile PeerAddress address = address(1);
-    public JoinAttempts attempts = JoinAttempts.NONE;
+    public volatile JoinAttempts attempts = JoinAttempts.NONE;
 
     /** Whether it is still learning what the cluster offers. */
     public boolean catchingUp;

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.health.HealthProperties;
 import io.barrel.p2p.spring.boot.health.P2pHealthIndicator;
+import io.barrel.p2p.spring.boot.health.Readiness;
 import io.barrel.p2p.spring.boot.replica.SyncGate;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,6 +17,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * Auto-configuration of the {@code p2p} health indicator. An application without a node has one too, because an application does not start
@@ -31,12 +33,21 @@ public final class P2pHealthContributorAutoConfiguration {
     @EnableConfigurationProperties(HealthProperties.class)
     static class OfNode {
 
+        /** Not lazy, so that it notices when the application becomes ready. */
         @Bean
+        @Lazy(false)
         @ConditionalOnMissingBean(name = {"p2pHealthIndicator", "p2pHealthContributor"})
         P2pHealthIndicator p2pHealthContributor(
-                BarrelP2p node, HealthProperties properties, ObjectProvider<SyncGate> gates) {
+                BarrelP2p node, HealthProperties properties, ObjectProvider<SyncGate> gates, Readiness readiness) {
             SyncGate gate = gates.getIfUnique();
-            return new P2pHealthIndicator(node, properties, () -> gate != null && gate.isNeeded());
+            P2pHealthIndicator indicator =
+                    new P2pHealthIndicator(node, properties, () -> gate != null && gate.isNeeded());
+            readiness.onChange(() -> {
+                if (readiness.isAccepting()) {
+                    indicator.ready();
+                }
+            });
+            return indicator;
         }
     }
 

@@ -9,7 +9,6 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.store.StoreStatus;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
-import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -26,8 +25,8 @@ import org.springframework.boot.health.contributor.Status;
  *   <li>{@code UP}: it has at least the minimum of active peers, counting those that have left in order.
  *   <li>{@code UNKNOWN}: joining, if the minimum is 0. This answers HTTP 200: nodes may find each other through a
  *       service that lists only ready ones.
- *   <li>{@code OUT_OF_SERVICE}: fewer active peers than the minimum, left, or stopped; joining while all contacts that
- *       answer refuse this node, so that a rollout stops; or just started and still fetching the members and services
+ *   <li>{@code OUT_OF_SERVICE}: fewer active peers than the minimum, left, or stopped; refused by its contacts before
+ *       the application was first ready, so that a rollout stops; or just started and still fetching the members and services
  *       of the cluster, or its maps, reminders and jobs if the application uses them.
  *   <li>{@code DOWN}: isolated: it had peers and lost all of them, unless {@link HealthProperties#isolated} says otherwise;
  *       or jobs, reminders and maps cannot be written to
@@ -41,10 +40,8 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     private final int minimumPeers;
     private final Status isolated;
     private final BooleanSupplier usesState;
-    /** When the node started that was last reported as up. */
-    private volatile @Nullable Instant servingStart;
-    /** When the node started that was last reported as in service after its contacts had failed. */
-    private volatile @Nullable Instant unjoinedStart;
+    /** The node as it was when the application first became ready; null before that. */
+    private volatile @Nullable NodeInfo whenReady;
 
     /**
      * Creates an indicator for the given node.
@@ -63,6 +60,13 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         this.isolated = properties.isolated() == HealthProperties.Isolated.UP ? Status.UP : Status.DOWN;
     }
 
+    /** The application accepts traffic. From the first call on, neither a refusal nor the arrival of a first peer changes that. */
+    public void ready() {
+        if (whenReady == null) {
+            whenReady = node.node().orElse(null);
+        }
+    }
+
     @Override
     protected void doHealthCheck(Health.Builder builder) {
         Optional<NodeInfo> running = node.node();
@@ -73,13 +77,7 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
         NodeInfo info = running.get();
         Views views = node.membership().views();
         SyncStatus sync = node.synchronization().status();
-        Status status = status(info, sync, views.active().size());
-        if (status.equals(Status.UP)) {
-            servingStart = info.startedAt();
-        } else if (status.equals(Status.UNKNOWN) && !info.attempts().reasons().isEmpty()) {
-            unjoinedStart = info.startedAt();
-        }
-        builder.status(status)
+        builder.status(status(info, sync, views.active().size()))
                 .withDetail("state", info.state().word())
                 .withDetail("activePeers", views.active().size())
                 .withDetail("passivePeers", views.passive().size())
@@ -123,19 +121,30 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     }
 
     private Status status(NodeInfo info, SyncStatus sync, int activePeers) {
+        NodeInfo ready = whenReady;
+        boolean refused = info.attempts().refused() > 0;
+        // A refusal stops the rollout of a new node. It must not also take the node out of service that was there
+        // first.
+        boolean servesApart = refused && ready != null;
         // What a damaged file has lost is still to come from other nodes; one that is alone waits for none.
         boolean lacksEntries = node.store().damaged().isPresent()
                 && info.state() != NodeState.ALONE
+                && !servesApart
                 && info.departedPeers() == 0
                 && (info.state() != NodeState.JOINED || info.catchingUp());
         if (node.store().problem().isPresent() || lacksEntries) {
             return Status.DOWN;
         }
-        if (!sync.hasBeenSynchronized() && usesState.getAsBoolean()) {
+        if (!sync.hasBeenSynchronized() && !servesApart && usesState.getAsBoolean()) {
             return sync.state() == SyncState.FULL ? Status.DOWN : Status.OUT_OF_SERVICE;
         }
         // A node that has served without a cluster stays in service when its first peer arrives.
-        if (info.catchingUp() && !info.startedAt().equals(unjoinedStart)) {
+        boolean hasServed =
+                ready != null && !ready.catchingUp() && ready.startedAt().equals(info.startedAt());
+        if (info.catchingUp() && !hasServed && !servesApart) {
+            return Status.OUT_OF_SERVICE;
+        }
+        if (refused && ready == null && info.departedPeers() == 0 && info.state() != NodeState.ISOLATED) {
             return Status.OUT_OF_SERVICE;
         }
         Status byPeers = activePeers + info.departedPeers() >= minimumPeers ? Status.UP : Status.OUT_OF_SERVICE;
@@ -143,13 +152,11 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
             case ISOLATED -> isolated;
             case LEFT, STOPPED -> Status.OUT_OF_SERVICE;
             case JOINED, ALONE -> byPeers;
-            case JOINING -> info.departedPeers() > 0 ? byPeers : whileJoining(info);
+            case JOINING -> info.departedPeers() > 0 ? byPeers : whileJoining();
         };
     }
 
-    /** A refusal stops the rollout of a new node. It must not also take the node out of service that was there first. */
-    private Status whileJoining(NodeInfo info) {
-        boolean refused = info.attempts().refused() > 0 && !info.startedAt().equals(servingStart);
-        return minimumPeers == 0 && !refused ? Status.UNKNOWN : Status.OUT_OF_SERVICE;
+    private Status whileJoining() {
+        return minimumPeers == 0 ? Status.UNKNOWN : Status.OUT_OF_SERVICE;
     }
 }

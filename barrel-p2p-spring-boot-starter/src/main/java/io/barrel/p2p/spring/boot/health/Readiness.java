@@ -18,17 +18,21 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
 
     private final ApplicationContext context;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private volatile boolean accepting;
+
+    /** Whether the state that was published last, by Spring Boot or the application, is to accept traffic. */
+    private volatile boolean wanted;
+
+    private volatile boolean held;
 
     /** Creates the readiness of the application with the given context. */
     public Readiness(ApplicationContext context) {
         this.context = context;
-        this.accepting = !context.containsLocalBean(ARGUMENTS);
+        this.wanted = !context.containsLocalBean(ARGUMENTS);
     }
 
     /** Whether the application accepts traffic now. */
     public boolean isAccepting() {
-        return accepting;
+        return wanted && !held;
     }
 
     /** Calls a listener after each change, on the thread that caused it. */
@@ -36,13 +40,37 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
         listeners.add(listener);
     }
 
-    /** Ignores events of child contexts, such as that of the actuator's own server. */
+    /** Whether the application is kept from accepting traffic. */
+    public boolean isHeld() {
+        return held;
+    }
+
+    /** Keeps an application that has not accepted traffic yet from doing so, whatever is published, until {@link #release}. */
+    public void hold() {
+        held = true;
+    }
+
+    /** Tells the application's listeners that it does not accept traffic, after Spring Boot has told them that it does. */
+    public void publishHold() {
+        AvailabilityChangeEvent.publish(context, this, ReadinessState.REFUSING_TRAFFIC);
+    }
+
+    /** Ends {@link #hold}. The application accepts traffic, unless it has published that it does not. */
+    public void release() {
+        held = false;
+        if (wanted) {
+            AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+        }
+    }
+
+    /** Ignores events of child contexts, such as that of the actuator's own server, and those of {@link #publishHold}. */
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
-        if (event.getSource() instanceof ApplicationContext source && !source.equals(context)) {
+        if (event.getSource() instanceof Readiness
+                || (event.getSource() instanceof ApplicationContext source && !source.equals(context))) {
             return;
         }
-        accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
+        wanted = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
         listeners.forEach(Runnable::run);
     }
 }

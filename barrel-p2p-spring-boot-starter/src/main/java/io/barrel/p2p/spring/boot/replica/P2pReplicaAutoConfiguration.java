@@ -6,6 +6,7 @@ import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
 import io.barrel.p2p.spring.boot.autoconfigure.PropertiesCustomizer;
+import io.barrel.p2p.spring.boot.health.Readiness;
 import io.barrel.p2p.store.Synchronization;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -15,7 +16,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.annotation.Order;
 
-/** Auto-configuration of the properties of anti-entropy, of the wait for the first synchronization, and of its part of the endpoint. */
+/** Auto-configuration of the properties of anti-entropy, of the waits for the first contact and synchronization, and of its part of the endpoint. */
 @AutoConfiguration(after = {P2pAutoConfiguration.class, P2pEndpointAutoConfiguration.class})
 @ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
 @EnableConfigurationProperties(ReplicaProperties.class)
@@ -36,6 +37,12 @@ public final class P2pReplicaAutoConfiguration {
     @ConditionalOnMissingBean
     SyncGate p2pSyncGate(BarrelP2p node, ConfigurableApplicationContext context) {
         return new SyncGate(node, context);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    JoinGate p2pJoinGate(BarrelP2p node, Readiness readiness, ConfigurableApplicationContext context) {
+        return new JoinGate(node, readiness, context);
     }
 
     @Bean

@@ -6,7 +6,7 @@ import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.annotation.Order;
 
-/** Where {@code SpringApplication} waits at the {@link SyncGate}. The listener that publishes Spring Boot's events has the order 0. */
+/** Where {@code SpringApplication} waits at the {@link SyncGate} and the {@link JoinGate}. The listener that publishes Spring Boot's events has the order 0. */
 final class SyncRunListeners {
 
     private SyncRunListeners() {}
@@ -31,6 +31,19 @@ final class SyncRunListeners {
         public void ready(ConfigurableApplicationContext context, @Nullable Duration timeTaken) {
             if (context.isActive()) {
                 context.getBeanProvider(SyncGate.class).ifUnique(gate -> gate.beforeReady(context));
+                context.getBeanProvider(JoinGate.class).ifUnique(gate -> gate.beforeReady(context));
+            }
+        }
+    }
+
+    /** After the readiness state is published. */
+    @Order(1)
+    static final class AfterReady implements SpringApplicationRunListener {
+
+        @Override
+        public void ready(ConfigurableApplicationContext context, @Nullable Duration timeTaken) {
+            if (context.isActive()) {
+                context.getBeanProvider(JoinGate.class).ifUnique(JoinGate::afterReady);
             }
         }
     }

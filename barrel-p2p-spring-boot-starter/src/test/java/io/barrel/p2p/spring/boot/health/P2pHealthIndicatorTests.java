@@ -71,11 +71,25 @@ class P2pHealthIndicatorTests {
         MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
         P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
         mock.become(NodeState.ALONE);
-        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UP");
+        indicator.ready();
 
         mock.become(NodeState.JOINING);
-
         assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+
+        StoreStatus damaged = new StoreStatus();
+        damaged.opened(new StoreContent(Map.of(), Path.of("damaged-1")), 0, 0);
+        when(mock.node.store()).thenReturn(damaged);
+        mock.sync.state = SyncState.WAITING;
+        mock.catchingUp = true;
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+    }
+
+    @Test
+    void newNodeThatHasJoinedOnlyOtherRefusedOnesIsOutOfService() {
+        MockNode mock = MockNode.in(NodeState.JOINED);
+        mock.attempts = new JoinAttempts(3, 3, Map.of("a@h at h:1", "it refuses this node"));
+
+        assertThat(health(mock, 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
     }
 
     @ParameterizedTest
@@ -99,11 +113,11 @@ class P2pHealthIndicatorTests {
 
     @ParameterizedTest
     @CsvSource({"true, UP", "false, OUT_OF_SERVICE"})
-    void nodeThatServedWhileItsContactsWereSilentStaysInServiceWhenItIsJoined(boolean tried, String status) {
-        MockNode mock = MockNode.joining(
-                tried ? new JoinAttempts(1, 0, Map.of("a@h at h:1", "nothing answered")) : JoinAttempts.NONE);
+    void nodeThatServedWhileItsContactsWereSilentStaysInServiceWhenItIsJoined(boolean served, String status) {
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 0, Map.of("a@h at h:1", "nothing answered")));
         P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
-        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+        mock.catchingUp = !served;
+        indicator.ready();
 
         mock.catchingUp = true;
         mock.become(NodeState.JOINED);
