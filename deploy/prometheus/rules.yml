@@ -117,6 +117,16 @@ groups:
           description: "{{ $value | humanize }} elections have had candidates and no leader for two minutes: what their leaders do is not done."
           runbook: docs/how-to/monitoring.md#barrelp2pnoleader
 
+      - alert: BarrelP2pPartitionUnserved
+        expr: sum by (job, instance) (barrel_p2p_shard_partitions{state=~"failed|acquiring"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} does not serve all its partitions"
+          description: "For {{ $value | humanize }} partitions, acquired throws or does not return: their work is not done."
+          runbook: docs/how-to/monitoring.md#barrelp2ppartitionunserved
+
       - alert: BarrelP2pJobFailing
         expr: max by (job) (barrel_p2p_schedule_jobs{state="failing"}) > 0
         for: 5m

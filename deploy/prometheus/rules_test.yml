@@ -291,6 +291,23 @@ tests:
               description: "1 elections have had candidates and no leader for two minutes: what their leaders do is not done."
               runbook: docs/how-to/monitoring.md#barrelp2pnoleader
 
+  - name: partitions that keep failing, and partitions that are acquired slowly
+    interval: 1m
+    input_series:
+      - series: 'barrel_p2p_shard_partitions{job="p2p",instance="a",state="failed"}'
+        values: "2x20"
+      - series: 'barrel_p2p_shard_partitions{job="p2p",instance="b",state="acquiring"}'
+        values: "0x7 90 40 0x10"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: BarrelP2pPartitionUnserved
+        exp_alerts:
+          - exp_labels: { severity: warning, job: p2p, instance: a }
+            exp_annotations:
+              summary: a does not serve all its partitions
+              description: "For 2 partitions, acquired throws or does not return: their work is not done."
+              runbook: docs/how-to/monitoring.md#barrelp2ppartitionunserved
+
   - name: a job that fails for long, and one that succeeds when it is tried again
     interval: 1m
     input_series:

@@ -227,8 +227,8 @@ public final class BarrelP2p implements AutoCloseable {
     /**
      * Leaves the overlay if it has not left yet, and takes no more writes. Then it hands its maps, reminders and jobs over
      * to a member that stays, and logs a warning if that fails. Then it closes every link and releases port and data
-     * directory. Blocks for the hand-over, which takes milliseconds if a neighbour has the same entries, and two seconds
-     * at most. Does nothing if the node does not run.
+     * directory. Blocks for the hand-over, which takes milliseconds if a neighbour has the same entries, and about two seconds
+     * at most. Partitions that it still has get {@link io.barrel.p2p.shard.ShardListener#lost} first. Does nothing if the node does not run.
      *
      * @param handOverTimeout how long the hand-over may take, at most a day; zero for none
      * @throws IllegalArgumentException if the timeout is out of bounds
@@ -240,7 +240,10 @@ public final class BarrelP2p implements AutoCloseable {
         NodeEngine running = engine.orElse(null);
         if (running != null) {
             try {
-                running.stop(handOverTimeout);
+                Ending ending = new Ending();
+                ending.step(() -> clients.stopping(running));
+                ending.step(() -> running.stop(handOverTimeout));
+                ending.end();
             } finally {
                 notRunning.stopped();
                 clients.ended();
@@ -364,6 +367,22 @@ public final class BarrelP2p implements AutoCloseable {
      */
     public CompletionStage<Void> retire() {
         return clients.retire();
+    }
+
+    /**
+     * As {@link #retire()}, within a bound. When it expires, partitions that were not released get {@link
+     * io.barrel.p2p.shard.ShardListener#lost}. They are handed over when those calls have returned, or after a second.
+     *
+     * @param timeout 0 to a day
+     * @return completes when all is handed over; fails with a {@link java.util.concurrent.TimeoutException} at most a
+     *     second after the timeout
+     * @throws IllegalArgumentException if the timeout is out of bounds
+     */
+    public CompletionStage<Void> retire(Duration timeout) {
+        if (timeout.isNegative() || timeout.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("timeout must be from 0 to 1 day, not " + timeout);
+        }
+        return clients.retire(timeout);
     }
 
     /**

@@ -20,15 +20,27 @@ import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.shard.ShardingClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The clients of the replicated parts that give notices. They stay while the node is stopped and started again. Tells them
  * when that happens, and passes the notices on to them.
  */
 final class PartClients {
+
+    private static final Logger log = LoggerFactory.getLogger(PartClients.class);
+
+    /** How long a stop waits for calls of {@code lost} before the node leaves. */
+    private static final Duration LOST_TIMEOUT = Duration.ofMillis(500);
 
     private final Claims claims;
     private final ScopeWarnings warnings;
@@ -83,8 +95,10 @@ final class PartClients {
 
     /** The node has started. */
     void started() {
-        claims.started();
+        // Before the claims, which enter the groups and so cause notices.
+        shards.started();
         leaders.started();
+        claims.started();
         schedules.started();
         reminders.started();
         maps.started();
@@ -105,13 +119,56 @@ final class PartClients {
     CompletionStage<Void> retire() {
         return schedules
                 .retire(reminders.isHandling())
-                .thenCompose(done -> shards.retire())
-                .thenCompose(done -> leaders.retire());
+                .thenCompose(done -> CompletableFuture.allOf(shards.retire(), leaders.retire()));
+    }
+
+    /** As {@link BarrelP2p#retire(Duration)}. */
+    @SuppressWarnings("FutureReturnValueIgnored") // they complete the result
+    CompletionStage<Void> retire(Duration timeout) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        AtomicBoolean ended = new AtomicBoolean();
+        CompletionStage<Void> retired = retire();
+        Runnable cancelTimeout = claims.schedule(timeout.toMillis(), () -> {
+            if (ended.compareAndSet(false, true)) {
+                CompletableFuture.allOf(shards.retireNow(), leaders.retire())
+                        .whenComplete((done, failure) -> claims.fail(
+                                result,
+                                new TimeoutException(
+                                        "jobs or shards did not end within " + timeout.toMillis() + " ms")));
+            }
+        });
+        retired.whenComplete((done, failure) -> {
+            cancelTimeout.run();
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            } else if (ended.compareAndSet(false, true)) {
+                result.complete(null);
+            }
+        });
+        return claims.awaitable(result);
+    }
+
+    /** The node is about to leave. Waits a moment for listeners to shards, so that they stop before the next owners begin. */
+    void stopping(NodeEngine engine) {
+        CompletableFuture<Void> lost = shards.abandon();
+        try {
+            if (!lost.isDone()) {
+                engine.await(lost, LOST_TIMEOUT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // A warning follows if the calls outlast the stop too.
+            log.atDebug().setCause(e).log("Leaving before all calls of lost have returned");
+        }
     }
 
     /** The loop has ended. Ends the threads of callbacks within the grace period. */
     void endCallbacks(UserThreads threads, long graceMillis) {
-        threads.endCallbacks(graceMillis, maps::stopping);
+        threads.endCallbacks(graceMillis, () -> {
+            maps.stopping();
+            shards.stopping();
+        });
     }
 
     /** The engine has ended, and the node does not count as stopped yet. From now on no election and no shard is known. */
@@ -121,6 +178,7 @@ final class PartClients {
 
     /** The node has stopped. */
     void stopped() {
+        leaders.stopped();
         schedules.stopped();
         evictions.stopped();
     }
@@ -128,6 +186,7 @@ final class PartClients {
     /** Registers their meters. */
     void bindTo(MeterRegistry registry) {
         leaders.bindTo(registry);
+        shards.bindTo(registry);
         schedules.bindTo(registry);
         reminders.bindTo(registry);
         maps.bindTo(registry);

@@ -18,13 +18,19 @@ public sealed interface ClaimCommand extends Command {
     /** Leaves the group. Others get the seats of this node at once. */
     record Quit(String group) implements ClaimCommand {}
 
+    /** Takes no more seats. Each seat that this node has stays until it is {@link Released}. */
+    record Drain(String group) implements ClaimCommand {}
+
+    /** The application cannot use a seat: gives it up, and does not take it again for a while. */
+    record Decline(String group, int seat, Fence fence, long pauseMillis) implements ClaimCommand {}
+
     /** Hands all seats of this node to others, and takes none for a while. */
     record Resign(String group, long abstainMillis) implements ClaimCommand {}
 
     /** The application's answer whether it can do the work. If not, this node holds no seat. */
     record Fit(String group, boolean fit) implements ClaimCommand {}
 
-    /** The application has finished with a seat that is {@link SeatNotice.Releasing}. */
+    /** The application has finished with a seat that is {@link SeatNotice.Releasing}, or after {@link Drain}. */
     record Released(String group, int seat, Fence fence) implements ClaimCommand {}
 
     /** A resource refused this node because it has seen a greater fence. */

@@ -24,6 +24,9 @@ public record ClaimOptions(
     /** The largest number of seats in a group. */
     public static final int MAX_SEATS = 1_024;
 
+    /** As {@code releaseMillis}: a seat that moves stays until the application has released it. */
+    public static final long UNLIMITED = Long.MAX_VALUE / 2;
+
     /** Decides which node gets a free seat. */
     public enum Placement {
         /** The candidate with the highest priority; among equals, the one that has taken part for longest. */

@@ -1,6 +1,8 @@
 package io.barrel.p2p.claim;
 
 import io.barrel.p2p.replica.PartPort;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** What {@link Claims} need from a running node. Any thread. */
 public interface ClaimPort extends PartPort {
@@ -10,4 +12,20 @@ public interface ClaimPort extends PartPort {
 
     /** Milliseconds since 1970. */
     long wallMillis();
+
+    /**
+     * Runs a task that does not block after a delay, unless the node stops before. By default in real time.
+     *
+     * @return cancels the task
+     */
+    default Runnable schedule(long delayMillis, Runnable task) {
+        CompletableFuture<Void> timer =
+                CompletableFuture.runAsync(task, CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS));
+        return () -> timer.cancel(false);
+    }
+
+    /** The future that an application gets. In a cluster with virtual time, waiting for it lets time pass. */
+    default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return future;
+    }
 }

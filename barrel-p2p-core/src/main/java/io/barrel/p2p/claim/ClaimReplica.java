@@ -193,6 +193,10 @@ public final class ClaimReplica extends OwnedPart {
         Group known = group(name);
         if (claim instanceof ClaimCommand.Quit) {
             participation.quit(known, now());
+        } else if (claim instanceof ClaimCommand.Drain) {
+            participation.drain();
+        } else if (claim instanceof ClaimCommand.Decline decline) {
+            participation.decline(decline.seat(), decline.fence(), decline.pauseMillis(), now());
         } else if (claim instanceof ClaimCommand.Resign resign) {
             participation.resign(known, resign.abstainMillis(), now());
         } else if (claim instanceof ClaimCommand.Fit fit) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -24,6 +25,9 @@ public final class Claims {
 
     private static final Logger log = LoggerFactory.getLogger(Claims.class);
 
+    /** Fitness checks of one group that may block at once. One that hangs for good does not prevent the next. */
+    private static final int MAX_CHECKS = 4;
+
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Map<String, Joined> joined = new ConcurrentHashMap<>();
     private volatile Function<Callback, @Nullable Executor> executors = kind -> null;
@@ -32,7 +36,9 @@ public final class Claims {
     /** A running node, and the groups that it knows. */
     private record Live(ClaimPort node, ClaimView view) {}
 
-    private record Joined(ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener) {}
+    /** A group in which this node takes part; {@code checks} counts the fitness checks that have not returned. */
+    private record Joined(
+            ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener, AtomicInteger checks) {}
 
     /** Creates an object that takes part in no group yet. */
     public Claims(Supplier<Optional<? extends ClaimPort>> running) {
@@ -45,7 +51,7 @@ public final class Claims {
      * @param fit whether the application can do the work, asked every few seconds; null if it always can
      */
     public void join(String group, ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener) {
-        Joined of = new Joined(options, fit, listener);
+        Joined of = new Joined(options, fit, listener, new AtomicInteger());
         joined.put(group, of);
         enter(group, of);
     }
@@ -58,6 +64,30 @@ public final class Claims {
     public CompletableFuture<Void> quit(String group) {
         joined.remove(group);
         return pause(group);
+    }
+
+    /** As {@link #quit(String)}, unless the group was joined again with another listener. */
+    public CompletableFuture<Void> quit(String group, SeatListener listener) {
+        Joined of = joined.get(group);
+        return of != null && of.listener().equals(listener) && joined.remove(group, of)
+                ? pause(group)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** As {@link #pause(String)}, unless the group was joined again with another listener. */
+    public CompletableFuture<Void> pause(String group, SeatListener listener) {
+        Joined of = joined.get(group);
+        return of != null && of.listener().equals(listener) ? pause(group) : CompletableFuture.completedFuture(null);
+    }
+
+    /** Takes no more seats of a group. Each seat of this node is handed over when it is {@link #released}. */
+    public void drain(String group) {
+        order(new ClaimCommand.Drain(group));
+    }
+
+    /** Gives up a seat that the application cannot use, and does not take it again for so many milliseconds. */
+    public void decline(String group, int seat, Fence fence, long pauseMillis) {
+        order(new ClaimCommand.Decline(group, seat, fence, pauseMillis));
     }
 
     /** Leaves a group until the node starts again. */
@@ -91,7 +121,7 @@ public final class Claims {
                 .map(node -> node.tell(command).handle((answer, failure) -> {
                     if (failure != null) {
                         log.atDebug().setCause(failure).log("{} was not taken", command);
-                    } else if (!answer.detail().isEmpty()) {
+                    } else if (!answer.detail().isEmpty() && !givesUp(command)) {
                         log.atWarn()
                                 .addKeyValue("claimed", command.group())
                                 .log("{}: {}", command.group(), answer.detail());
@@ -99,6 +129,39 @@ public final class Claims {
                     return (Void) null;
                 }))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Such a command is refused only if the node has left the group, which is what it asks for. */
+    private static boolean givesUp(ClaimCommand command) {
+        return command instanceof ClaimCommand.Quit
+                || command instanceof ClaimCommand.Drain
+                || command instanceof ClaimCommand.Released
+                || command instanceof ClaimCommand.Decline;
+    }
+
+    /** Whether the node runs. */
+    public boolean isRunning() {
+        return running.get().isPresent();
+    }
+
+    /** The monotonic clock of the node, in milliseconds; 0 while it is stopped. */
+    public long now() {
+        return running.get().map(ClaimPort::now).orElse(0L);
+    }
+
+    /** As {@link ClaimPort#schedule}. Does nothing if the node is stopped. */
+    public Runnable schedule(long delayMillis, Runnable task) {
+        try {
+            return running.get().map(node -> node.schedule(delayMillis, task)).orElse(() -> {});
+        } catch (RejectedExecutionException e) {
+            log.atDebug().setCause(e).log("The node stops, so a timer was not set");
+            return () -> {};
+        }
+    }
+
+    /** As {@link ClaimPort#awaitable}. */
+    public <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return running.get().map(node -> node.awaitable(future)).orElse(future);
     }
 
     /** A group, as this node knows it. */
@@ -163,10 +226,19 @@ public final class Claims {
 
     /** Completes a future on a thread for completions; on the calling thread if the node stops. */
     public <T> void complete(CompletableFuture<T> future, @Nullable T value) {
+        finish(() -> future.complete(value));
+    }
+
+    /** As {@link #complete}, with a failure. */
+    public void fail(CompletableFuture<?> future, Throwable failure) {
+        finish(() -> future.completeExceptionally(failure));
+    }
+
+    private void finish(Runnable completion) {
         try {
-            execute(Callback.COMPLETIONS, () -> future.complete(value));
+            execute(Callback.COMPLETIONS, completion);
         } catch (RejectedExecutionException e) {
-            future.complete(value);
+            completion.run();
         }
     }
 
@@ -177,13 +249,32 @@ public final class Claims {
             if (here != null) {
                 tell(here.listener(), of);
             }
+        } else if (notice instanceof HeldElsewhere elsewhere) {
+            Joined here = joined.get(elsewhere.group());
+            if (here != null) {
+                here.listener().heldElsewhere(elsewhere.held());
+            }
         } else if (notice instanceof FitAsked asked) {
             Joined here = joined.get(asked.group());
-            BooleanSupplier fit = here == null ? null : here.fit();
-            if (fit != null) {
-                execute(Callback.FITNESS, () -> order(new ClaimCommand.Fit(asked.group(), isFit(asked.group(), fit))));
+            if (here != null) {
+                check(asked.group(), here);
             }
         }
+    }
+
+    private void check(String group, Joined of) {
+        BooleanSupplier fit = of.fit();
+        if (fit == null || of.checks().get() >= MAX_CHECKS) {
+            return;
+        }
+        execute(Callback.FITNESS, () -> {
+            of.checks().incrementAndGet();
+            try {
+                order(new ClaimCommand.Fit(group, isFit(group, fit)));
+            } finally {
+                of.checks().decrementAndGet();
+            }
+        });
     }
 
     private static void tell(SeatListener listener, SeatNotice notice) {

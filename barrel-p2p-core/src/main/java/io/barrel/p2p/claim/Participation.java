@@ -28,12 +28,6 @@ final class Participation {
     /** How long candidates must have stayed the same before seats move. */
     static final long CALM_MILLIS = 3_000;
 
-    /** How long a node takes no seat after a resource has refused it; twice as long after each further refusal. */
-    static final long REFUSED_MILLIS = 60_000;
-
-    /** The longest such time. */
-    static final long MOST_REFUSED_MILLIS = 600_000;
-
     private final String group;
     private final NodeId self;
     private final HybridClock clock;
@@ -44,12 +38,13 @@ final class Participation {
     private final Map<Integer, OwnSeat> seats = new TreeMap<>();
     private final HandedSeats handed = new HandedSeats();
     private final Fitness fitness = new Fitness();
+    private final Abstention abstention = new Abstention();
     private ClaimOptions options;
     private @Nullable Heirs heirs;
     private long candidatesSince;
     private boolean quitting;
-    private long abstainUntil = Long.MIN_VALUE;
-    private long refusals;
+    private boolean draining;
+    private boolean heldElsewhere;
 
     /**
      * Takes part, without a seat yet.
@@ -79,6 +74,8 @@ final class Participation {
         heirs = null;
         fitness.begin(isChecked, now);
         quitting = false;
+        draining = false;
+        heldElsewhere = false;
     }
 
     /** The application has said whether it can do the work. */
@@ -121,20 +118,30 @@ final class Participation {
         handOver(known, LossReason.RESIGNED, now);
     }
 
-    /** Hands over all seats, and takes none for a while. */
-    void resign(Group known, long abstainMillis, long now) {
-        abstain(abstainMillis, now);
-        handOver(known, LossReason.RESIGNED, now);
+    /** Takes no more seats, and keeps each one until the application has released it. */
+    void drain() {
+        draining = true;
+        seats.values().removeIf(own -> own.is(State.SETTLING));
     }
 
-    private void abstain(long millis, long now) {
-        abstainUntil = now + millis;
-        wakeAt(abstainUntil);
+    /** The application cannot use a seat. It stays free for a while, unless it belongs on another node. */
+    void decline(int seat, Fence fence, long pauseMillis, long now) {
+        OwnSeat own = seats.get(seat);
+        if (own != null && own.fence().equals(fence)) {
+            abstention.decline(seat, pauseMillis, now);
+            lose(seat, LossReason.UNFIT);
+        }
+    }
+
+    /** Hands over all seats, and takes none for a while. */
+    void resign(Group known, long abstainMillis, long now) {
+        abstention.begin(abstainMillis, now);
+        handOver(known, LossReason.RESIGNED, now);
     }
 
     /** Hands all seats to others, which may begin at once. */
     void handOver(Group known, LossReason reason, long now) {
-        Map<NodeId, Claim> others = candidates(known);
+        Map<NodeId, Claim> others = Candidates.of(known);
         others.remove(self);
         Heirs next = new Heirs(group, options.placement(), others);
         for (int seat : List.copyOf(seats.keySet())) {
@@ -165,7 +172,7 @@ final class Participation {
     /** The application has finished with a seat that moves. */
     void released(int seat, Fence fence, long now) {
         OwnSeat own = seats.get(seat);
-        if (own != null && own.is(State.RELEASING) && own.fence().equals(fence)) {
+        if (own != null && own.fence().equals(fence)) {
             hand(seat, heirs == null ? null : heirs.of(seat), LossReason.MOVED, now);
         }
     }
@@ -179,8 +186,7 @@ final class Participation {
         Fence holder = known.holder(seat);
         boolean elsewhere = holder != null && !holder.holder().equals(self);
         if (elsewhere || !clock.acceptable(recorded.term())) {
-            refusals = Math.min(MOST_REFUSED_MILLIS, refusals == 0 ? REFUSED_MILLIS : refusals * 2);
-            abstain(refusals, now);
+            abstention.refused(now);
         } else {
             // The node that had this fence is gone, and this node never heard of it. The next fence is greater than it.
             clock.observe(recorded.term());
@@ -198,8 +204,8 @@ final class Participation {
             notices.accept(new FitAsked(group));
         }
         due = fitness.askAt();
-        if (now < abstainUntil) {
-            wakeAt(abstainUntil);
+        if (now < abstention.until()) {
+            wakeAt(abstention.until());
         }
         yieldToGreater(known, now);
         Set<Integer> free = free(known);
@@ -209,9 +215,9 @@ final class Participation {
         } else if (!fitness.isFit()) {
             loseAll(LossReason.UNFIT);
         }
-        settle(isAlone(known) ? 0 : linkedSince, now);
+        settle(Candidates.isAlone(known, self) ? 0 : linkedSince, now);
         wakeAt(handed.toldUntil());
-        Map<NodeId, Claim> candidates = candidates(known);
+        Map<NodeId, Claim> candidates = Candidates.of(known);
         if (heirs == null || !heirs.areOf(candidates)) {
             candidatesSince = now;
         }
@@ -223,6 +229,16 @@ final class Participation {
         }
         move(next, now);
         preempt(candidates);
+        if (options.placement() == Placement.FIRST) {
+            notifyOfHolder(known.view().holder(0));
+        }
+    }
+
+    private void notifyOfHolder(@Nullable Fence holder) {
+        if (heldElsewhere != (holder != null && !holder.holder().equals(self))) {
+            heldElsewhere = !heldElsewhere;
+            notices.accept(new HeldElsewhere(group, heldElsewhere));
+        }
     }
 
     /**
@@ -263,11 +279,6 @@ final class Participation {
         return free;
     }
 
-    /** Whether no other node that takes part is present, so that none can contradict a claim of this one. */
-    private boolean isAlone(Group known) {
-        return known.present().keySet().stream().allMatch(self::equals);
-    }
-
     /** Holds the seats that no other node has claimed for long enough. A node that others cannot reach waits for them. */
     private void settle(long linkedSince, long now) {
         if (linkedSince > now) {
@@ -292,6 +303,10 @@ final class Participation {
     }
 
     private void take(int seat, Heirs next, Fence fence, long now) {
+        if (now < abstention.until(seat)) {
+            wakeAt(abstention.until(seat));
+            return;
+        }
         if (handed.isFor(seat, self, now)) {
             // The former holder has finished and named only this node, so there is no need to wait.
             seats.put(seat, granted(seat, fence));
@@ -355,28 +370,12 @@ final class Participation {
     }
 
     private boolean isEligible(Group known, boolean arrived, long now) {
-        return arrived && fitness.isFit() && !quitting && now >= abstainUntil && isEnough(known);
+        return arrived && fitness.isFit() && !quitting && !draining && now >= abstention.until() && isEnough(known);
     }
 
     private boolean isEnough(Group known) {
-        if (options.minimumCandidates() <= 1) {
-            return true;
-        }
-        Set<NodeId> there = new HashSet<>(known.present().keySet());
-        there.add(self);
-        long unsuspected = there.stream()
-                .filter(node -> {
-                    Standing standing = roster.apply(node);
-                    return standing != null && !standing.suspected();
-                })
-                .count();
-        return unsuspected >= options.minimumCandidates();
-    }
-
-    private static Map<NodeId, Claim> candidates(Group known) {
-        Map<NodeId, Claim> candidates = new TreeMap<>(known.present());
-        candidates.values().removeIf(claim -> !claim.eligible());
-        return candidates;
+        int minimum = options.minimumCandidates();
+        return minimum <= 1 || Candidates.unsuspected(known, self, roster) >= minimum;
     }
 
     /** The claim that this node tells others. */

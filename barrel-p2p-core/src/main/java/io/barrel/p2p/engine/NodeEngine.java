@@ -366,6 +366,11 @@ public final class NodeEngine
     }
 
     @Override
+    public Runnable schedule(long delayMillis, Runnable task) {
+        return parts.transport().loop().schedule(task, delayMillis)::cancel;
+    }
+
+    @Override
     public long wallMillis() {
         return runtime.clock().millis();
     }

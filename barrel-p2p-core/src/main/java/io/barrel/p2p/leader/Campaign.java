@@ -3,6 +3,7 @@ package io.barrel.p2p.leader;
 import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.claim.SeatListener;
 import io.barrel.p2p.event.Subscription;
@@ -14,7 +15,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,9 +34,7 @@ final class Campaign implements SeatListener {
     private final Consumer<Campaign> ended;
     private final Set<Candidacy> candidacies = ConcurrentHashMap.newKeySet();
     private final List<Told> listeners = new CopyOnWriteArrayList<>();
-
-    /** Whether listeners are about to be called. */
-    private final AtomicBoolean telling = new AtomicBoolean();
+    private final Vacancy vacancy;
 
     private volatile @Nullable HeldLeadership leadership;
 
@@ -50,6 +48,7 @@ final class Campaign implements SeatListener {
         this.options = options;
         this.claims = claims;
         this.ended = ended;
+        this.vacancy = new Vacancy(claims, this::whyNobodyLeads);
     }
 
     String election() {
@@ -91,6 +90,7 @@ final class Campaign implements SeatListener {
     @Override
     public void granted(int seat, Fence fence) {
         leadership = new HeldLeadership(election, group, fence, claims);
+        vacancy.ledHere(true);
         changed();
     }
 
@@ -98,54 +98,111 @@ final class Campaign implements SeatListener {
     public void lost(int seat, Fence fence, LossReason reason) {
         HeldLeadership lost = leadership;
         if (lost != null && lost.fence().equals(fence)) {
+            vacancy.ledHere(false);
             leadership = null;
             lost.end(reason);
             changed();
         }
     }
 
+    @Override
+    public void heldElsewhere(boolean held) {
+        vacancy.ledElsewhere(held);
+    }
+
+    private String whyNobodyLeads() {
+        List<Participant> present = claims.group(group).participants();
+        if (present.size() < options.minimumCandidates()) {
+            return "Only " + present.size() + " of the " + options.minimumCandidates() + " candidates that"
+                    + " minimumCandidates requires are present. Start more nodes, or lower minimumCandidates";
+        }
+        if (present.stream().anyMatch(Participant::eligible)) {
+            return "The candidates have not agreed on a leader yet. Wait longer, and check the links between the nodes";
+        }
+        return "No candidate may lead: each still looks for its cluster (claim.arrival-timeout), has resigned, has a wrong"
+                + " clock" + (options.fit() == null ? "" : ", fails its fitness check")
+                + (options.minimumCandidates() > 1 ? ", suspects too many others" : "")
+                + " or is stopping. Check the contacts of this node and the logs of the candidates";
+    }
+
     /** The node has started. What listeners were to be told while it did not run was dropped. */
     void started() {
-        telling.set(false);
-        changed();
+        vacancy.started();
+        listeners.forEach(Told::started);
     }
 
-    /** Has the listeners called with the latest state, on another thread. */
-    private void changed() {
-        if (!listeners.isEmpty() && telling.compareAndSet(false, true)) {
-            try {
-                claims.execute(Callback.LEADERS, this::tell);
-            } catch (RejectedExecutionException e) {
-                log.atDebug().setCause(e).log("There are too many tasks, or the node does not run");
-                telling.set(false);
-            }
+    /** The node has stopped, or no longer takes part. No notice follows, so a leadership that is left ends here. */
+    void end(LossReason reason) {
+        HeldLeadership left = leadership;
+        if (left != null) {
+            lost(0, left.fence(), reason);
         }
+        vacancy.stopped();
     }
 
-    private void tell() {
-        telling.set(false);
-        listeners.forEach(Told::tell);
+    private void changed() {
+        listeners.forEach(Told::changed);
     }
 
-    /** A listener, and the leadership of which it was last told. */
+    /** A listener, and the leadership of which it was last told. It takes one thread at most, and delays no other. */
     private final class Told {
 
         private final LeadershipListener listener;
         private @Nullable HeldLeadership last;
         private boolean begun;
+        private boolean queued;
+        private boolean running;
         private volatile boolean closed;
 
         Told(LeadershipListener listener) {
             this.listener = listener;
         }
 
-        synchronized void tell() {
-            HeldLeadership now = leadership;
-            if (closed || (begun && now == last)) {
+        synchronized void started() {
+            queued = false;
+            changed();
+        }
+
+        /** Has the listener called with the latest state, on another thread. */
+        synchronized void changed() {
+            if (queued || running) {
                 return;
             }
-            begun = true;
-            last = now;
+            queued = true;
+            try {
+                claims.execute(Callback.LEADERS, this::run);
+            } catch (RejectedExecutionException e) {
+                log.atDebug().setCause(e).log("There are too many tasks, or the node does not run");
+                queued = false;
+            }
+        }
+
+        private void run() {
+            synchronized (this) {
+                queued = false;
+                if (running) {
+                    return;
+                }
+                running = true;
+            }
+            while (true) {
+                HeldLeadership now;
+                synchronized (this) {
+                    now = leadership;
+                    if (closed || (begun && now == last)) {
+                        running = false;
+                        return;
+                    }
+                    begun = true;
+                    last = now;
+                }
+                call(now);
+                // An interrupt was meant for that call.
+                Thread.interrupted();
+            }
+        }
+
+        private void call(@Nullable Leadership now) {
             try {
                 listener.changed(now);
             } catch (RuntimeException | Error e) {
@@ -178,11 +235,19 @@ final class Campaign implements SeatListener {
         public Subscription listen(LeadershipListener listener) {
             Told told = new Told(listener);
             listeners.add(told);
-            changed();
+            told.changed();
             return () -> {
                 listeners.remove(told);
                 told.close();
             };
+        }
+
+        @Override
+        public CompletionStage<Void> decided(Duration maxVacancy) {
+            if (maxVacancy.isNegative() || maxVacancy.compareTo(LONGEST) > 0) {
+                throw new IllegalArgumentException("maxVacancy must be from 0 to 24 h, found " + maxVacancy);
+            }
+            return vacancy.await(maxVacancy.toMillis());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.barrel.p2p.leader;
 import io.barrel.p2p.event.Subscription;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -19,6 +20,21 @@ public interface Candidacy extends AutoCloseable {
 
     /** Calls a listener with the present state, and again whenever it has changed. */
     Subscription listen(LeadershipListener listener);
+
+    /**
+     * Waits until the election is decided. Afterwards {@link #leadership} tells whether this node or another one leads.
+     * Nobody leads for a while after the start of a node, and during a failover.
+     *
+     * @param maxVacancy how long the election may have been without a leader, 0 to a day. It is counted from the start of
+     *     this node or the loss of the last leader, not from this call, so repeated calls do not wait longer in all
+     * @return completes when a node leads; at once if one does. Fails with a {@link java.util.concurrent.TimeoutException}
+     *     that names the cause if nobody has led for {@code maxVacancy}, and with an {@link IllegalStateException} if this
+     *     node does not run or stops. Cancel its {@link CompletionStage#toCompletableFuture future} to stop waiting
+     * @throws IllegalArgumentException if the duration is out of bounds
+     */
+    default CompletionStage<Void> decided(Duration maxVacancy) {
+        return CompletableFuture.completedFuture(null);
+    }
 
     /**
      * Gives up the leadership if this node leads, and does not stand as a candidate for a while. If there is no other

@@ -7,6 +7,7 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.claim.GroupView.Participant;
+import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -68,6 +69,7 @@ public final class LeaderElectionClient implements LeaderElection {
         synchronized (campaigns) {
             if (!campaign.hasCandidates() && campaigns.remove(campaign.election(), campaign)) {
                 claims.quit(campaign.group());
+                campaign.end(LossReason.RESIGNED);
             }
         }
     }
@@ -106,9 +108,14 @@ public final class LeaderElectionClient implements LeaderElection {
                 .count();
     }
 
-    /** The node has started. */
+    /** The node starts, and has entered no election yet. */
     public void started() {
         campaigns.values().forEach(Campaign::started);
+    }
+
+    /** The node has stopped. */
+    public void stopped() {
+        campaigns.values().forEach(campaign -> campaign.end(LossReason.STOPPED));
     }
 
     /**

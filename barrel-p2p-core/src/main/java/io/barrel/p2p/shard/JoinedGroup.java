@@ -1,95 +1,217 @@
 package io.barrel.p2p.shard;
 
 import com.dynatrace.hash4j.hashing.Hashing;
-import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.claim.SeatListener;
+import io.barrel.p2p.shard.GroupCalls.Method;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** How this node takes part in one group. Any thread. */
 final class JoinedGroup implements ShardGroup, SeatListener {
 
+    private static final Logger log = LoggerFactory.getLogger(JoinedGroup.class);
+
+    private enum State {
+        JOINED,
+        /** The listener releases its partitions, and gets no more. */
+        RETIRING,
+        /** The listener has lost its partitions. They are handed over together. */
+        ABANDONED
+    }
+
     private final String name;
     private final String group;
     private final int partitions;
-    private final ShardListener listener;
     private final Claims claims;
-    private final BiPredicate<String, JoinedGroup> forget;
-    private final Map<Integer, OwnPartition> own = new ConcurrentHashMap<>();
+    private final GroupCalls calls;
+    private final Consumer<JoinedGroup> onClose;
+    private final List<OwnPartition> own;
+
+    /** Guarded by this. */
+    private State state = State.JOINED;
+
+    /** The name of this node, from the first fence that it got. */
+    private volatile @Nullable NodeId self;
 
     /** Creates the participation in a group, without partitions yet. */
     JoinedGroup(
             String name,
             String group,
-            int partitions,
+            ShardOptions options,
             ShardListener listener,
             Claims claims,
-            BiPredicate<String, JoinedGroup> forget) {
+            Consumer<JoinedGroup> onClose) {
         this.name = name;
         this.group = group;
-        this.partitions = partitions;
-        this.listener = listener;
+        this.partitions = options.partitions();
         this.claims = claims;
-        this.forget = forget;
+        this.onClose = onClose;
+        GroupCalls ofGroup = new GroupCalls(name, options, claims);
+        this.calls = ofGroup;
+        this.own = IntStream.range(0, partitions)
+                .mapToObj(partition -> new OwnPartition(group, partition, listener, ofGroup, claims))
+                .toList();
     }
 
     @Override
-    public void granted(int seat, Fence fence) {
-        OwnPartition granted = new OwnPartition(seat, fence, listener, task -> claims.execute(Callback.SHARDS, task));
-        own.put(seat, granted);
-        granted.acquired();
+    public synchronized void granted(int seat, Fence fence) {
+        self = fence.holder();
+        if (state == State.JOINED) {
+            own.get(seat).granted(fence);
+        } else if (state == State.RETIRING) {
+            claims.released(group, seat, fence);
+        }
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a listener that fails is logged
     public void releasing(int seat, Fence fence) {
-        OwnPartition moves = own(seat, fence);
-        if (moves != null) {
-            moves.release().thenRun(() -> claims.released(group, seat, fence));
+        if (has(seat, fence)) {
+            own.get(seat).release();
         }
     }
 
     @Override
     public void lost(int seat, Fence fence, LossReason reason) {
-        OwnPartition lost = own(seat, fence);
-        if (lost != null && own.remove(seat, lost)) {
-            lost.lost();
+        if (has(seat, fence) && reason == LossReason.MOVED) {
+            own.get(seat).moved();
+        } else if (has(seat, fence)) {
+            own.get(seat).lose();
         }
     }
 
-    private @Nullable OwnPartition own(int seat, Fence fence) {
-        OwnPartition held = own.get(seat);
-        return held != null && held.fence().equals(fence) ? held : null;
+    /** A notice may be about a seat of an earlier participation with more partitions. */
+    private boolean has(int seat, Fence fence) {
+        return seat < partitions && own.get(seat).has(fence);
     }
 
-    /** Gives up all partitions. Completes when the application has finished with them and others may take them. */
+    /** The node starts. */
+    synchronized void started() {
+        state = State.JOINED;
+        own.forEach(OwnPartition::forgetFailure);
+        calls.restart();
+    }
+
+    /** Gives up all partitions until the next start. Completes when the application has finished with them. */
     CompletableFuture<Void> retire() {
-        return released().thenCompose(done -> claims.pause(group));
+        return releaseAll().thenCompose(done -> pause());
     }
 
-    private CompletableFuture<Void> released() {
-        return CompletableFuture.allOf(
-                own.values().stream().map(OwnPartition::release).toArray(CompletableFuture[]::new));
+    /** Leaves the group until the next start. Other nodes get the partitions that are left. */
+    CompletableFuture<Void> pause() {
+        return claims.pause(group, this);
+    }
+
+    /** Gives up all partitions for good. Completes when the application has finished with them. */
+    CompletableFuture<Void> quit() {
+        return releaseAll().thenCompose(done -> claims.quit(group, this));
+    }
+
+    /** Each partition is handed over as soon as the listener has released it. */
+    private CompletableFuture<Void> releaseAll() {
+        synchronized (this) {
+            if (state == State.JOINED) {
+                state = State.RETIRING;
+                claims.drain(group);
+                own.forEach(OwnPartition::release);
+            }
+        }
+        return finished();
+    }
+
+    /**
+     * Calls {@code lost} for each partition that the listener still has, and takes no more until the next start.
+     *
+     * @return completes when these calls have returned; at once if no thread is left for them
+     */
+    CompletableFuture<Void> abandon() {
+        calls.stopping();
+        int lost = 0;
+        synchronized (this) {
+            for (OwnPartition partition : own) {
+                lost += partition.lose() ? 1 : 0;
+            }
+            if (lost > 0 && state == State.RETIRING) {
+                log.atWarn()
+                        .addKeyValue("shards", name)
+                        .log(
+                                "Stopping before {} partitions of the group {} were released: they get lost. Make"
+                                        + " releasing faster, or raise ShardOptions.threads or claim.stop-timeout",
+                                lost,
+                                name);
+            }
+            state = State.ABANDONED;
+        }
+        return calls.queue(Method.LOST).isStalled() ? CompletableFuture.completedFuture(null) : finished();
+    }
+
+    private CompletableFuture<Void> finished() {
+        return CompletableFuture.allOf(own.stream().map(OwnPartition::finished).toArray(CompletableFuture[]::new));
+    }
+
+    /** The node stops, and the grace period of listeners is over. */
+    void stopping() {
+        long left = own.stream().filter(OwnPartition::isLosing).count();
+        if (left > 0 && !calls.queue(Method.LOST).isStalled()) {
+            log.atWarn()
+                    .addKeyValue("shards", name)
+                    .log(
+                            "Stopping before lost has returned for {} partitions of the group {}, which other nodes may"
+                                    + " have by now. The calls go on as long as the JVM runs",
+                            left,
+                            name);
+        }
+    }
+
+    /** The partitions whose latest {@code acquired} on this node threw, and that no other node has taken since. */
+    List<Integer> failed() {
+        GroupView view = claims.group(group);
+        List<Integer> failed = new ArrayList<>();
+        for (OwnPartition partition : own) {
+            Fence holder = view.holder(partition.number());
+            if (holder != null && !holder.holder().equals(self)) {
+                partition.forgetFailure();
+            } else if (partition.hasFailed()) {
+                failed.add(partition.number());
+            }
+        }
+        return failed;
+    }
+
+    /** How many partitions this node has whose {@code acquired} has not returned yet, without those that failed. */
+    int acquiring() {
+        return count(partition -> partition.isAcquiring() && !partition.hasFailed());
+    }
+
+    /** How many partitions the listener works on. */
+    int active() {
+        return count(partition -> partition.held() != null && !partition.isAcquiring());
+    }
+
+    private int count(Predicate<OwnPartition> which) {
+        return (int) own.stream().filter(which).count();
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // failures are logged where they happen
     public void close() {
-        if (forget.test(name, this)) {
-            released().thenCompose(done -> claims.quit(group));
-        }
+        onClose.accept(this);
     }
 
     @Override
@@ -127,16 +249,16 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     @Override
     public Optional<Fence> held(int partition) {
         check(partition);
-        OwnPartition held = own.get(partition);
-        return held != null && claims.isAwake() ? Optional.of(held.fence()) : Optional.empty();
+        Fence held = own.get(partition).held();
+        return held != null && claims.isAwake() ? Optional.of(held) : Optional.empty();
     }
 
     @Override
     public void refused(int partition, Fence recorded) {
         check(partition);
-        OwnPartition held = own.get(partition);
+        Fence held = own.get(partition).held();
         if (held != null) {
-            claims.refused(group, partition, held.fence(), recorded);
+            claims.refused(group, partition, held, recorded);
         }
     }
 
@@ -149,6 +271,12 @@ final class JoinedGroup implements ShardGroup, SeatListener {
 
     @Override
     public Set<Integer> held() {
-        return claims.isAwake() ? new TreeSet<>(own.keySet()) : Set.of();
+        if (!claims.isAwake()) {
+            return Set.of();
+        }
+        return own.stream()
+                .filter(partition -> partition.held() != null)
+                .map(OwnPartition::number)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,87 +1,278 @@
 package io.barrel.p2p.shard;
 
+import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.shard.GroupCalls.Method;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A partition that this node has. It calls the listener for that partition, one call after the other. Any thread. */
+/**
+ * One partition on this node, over all the times that the node gets it. Decides which method of the listener is to be
+ * called next. The calls come one after the other, except that {@code lost} does not wait for {@code releasing}. Any
+ * thread.
+ */
 final class OwnPartition {
 
-    private static final Logger log = LoggerFactory.getLogger(OwnPartition.class);
+    /** How long a hand-over waits for {@code lost} to return. */
+    static final long LOST_MILLIS = 1_000;
 
+    /** The pause after {@code acquired} has failed; twice as long after each further failure. */
+    private static final long RETRY_MILLIS = 1_000;
+
+    private static final long MAX_RETRY_MILLIS = 30_000;
+
+    private enum Phase {
+        /** This node does not have it. */
+        NONE,
+        /** This node has it, and the listener does not know yet. */
+        GRANTED,
+        ACQUIRING,
+        ACTIVE,
+        RELEASING
+    }
+
+    private final String group;
     private final int partition;
-    private final Fence fence;
     private final ShardListener listener;
-    private final Executor executor;
-    private CompletableFuture<Void> calls = CompletableFuture.completedFuture(null);
-    private @Nullable CompletableFuture<Void> released;
+    private final GroupCalls calls;
+    private final Claims claims;
+    private final Runnable callAcquired = this::callAcquired;
+    private final Runnable callReleasing = this::callReleasing;
+    private final Runnable callLost = this::callLost;
+    private final Set<Method> running = EnumSet.noneOf(Method.class);
+    private Phase phase = Phase.NONE;
+    private @Nullable Fence fence;
+    private boolean moves;
+    private boolean lostIsDue;
 
-    OwnPartition(int partition, Fence fence, ShardListener listener, Executor executor) {
+    /** The fence with which the partition is handed over when {@code lost} has returned. */
+    private @Nullable Fence handOver;
+
+    /** The latest pause after a failure of {@code acquired}; 0 if the latest call succeeded. */
+    private long retryMillis;
+
+    private CompletableFuture<Void> finished = CompletableFuture.completedFuture(null);
+    private volatile @Nullable Fence held;
+
+    OwnPartition(String group, int partition, ShardListener listener, GroupCalls calls, Claims claims) {
+        this.group = group;
         this.partition = partition;
-        this.fence = fence;
         this.listener = listener;
-        this.executor = executor;
+        this.calls = calls;
+        this.claims = claims;
     }
 
-    Fence fence() {
-        return fence;
+    int number() {
+        return partition;
     }
 
-    synchronized void acquired() {
-        calls = call(() -> listener.acquired(partition, fence));
+    /** The fence, from the call of {@code acquired} until the partition is released or lost; null otherwise. */
+    @Nullable
+    Fence held() {
+        return held;
     }
 
-    /** Tells the application to finish, but only once. Completes when it has finished. */
-    synchronized CompletableFuture<Void> release() {
-        CompletableFuture<Void> begun = released;
-        if (begun == null) {
-            begun = call(() -> listener.releasing(partition));
-            calls = begun;
-            released = begun;
+    /** Whether this node has the partition, and {@code acquired} has not returned yet. */
+    synchronized boolean isAcquiring() {
+        return phase == Phase.GRANTED || phase == Phase.ACQUIRING;
+    }
+
+    /** Whether the latest call of {@code acquired} threw. */
+    synchronized boolean hasFailed() {
+        return retryMillis > 0;
+    }
+
+    /** Another node has the partition, or this one starts again. */
+    synchronized void forgetFailure() {
+        retryMillis = 0;
+    }
+
+    /** Whether a call of {@code lost} has not returned yet. */
+    synchronized boolean isLosing() {
+        return lostIsDue || running.contains(Method.LOST);
+    }
+
+    /** Completes when the listener has released the partition or has returned from {@code lost}. */
+    synchronized CompletableFuture<Void> finished() {
+        return finished;
+    }
+
+    synchronized boolean has(Fence granted) {
+        return granted.equals(fence);
+    }
+
+    synchronized void granted(Fence granted) {
+        fence = granted;
+        phase = Phase.GRANTED;
+        moves = false;
+        if (finished.isDone()) {
+            finished = new CompletableFuture<>();
         }
-        return begun;
+        advance();
     }
 
-    /** The partition is lost. If the application was already told to finish, it is not told again. */
-    synchronized void lost() {
-        if (released == null) {
-            calls = call(() -> listener.lost(partition));
+    /** Has the listener finish with the partition, and then hands it over. */
+    synchronized void release() {
+        if (phase == Phase.GRANTED) {
+            released();
+        } else {
+            moves = true;
+        }
+        advance();
+    }
+
+    /** This node no longer has the partition. Returns whether the listener had it, and so gets {@code lost}. */
+    synchronized boolean lose() {
+        boolean known = held != null;
+        lostIsDue |= known;
+        clear();
+        advance();
+        return known;
+    }
+
+    private void clear() {
+        phase = Phase.NONE;
+        fence = null;
+        held = null;
+    }
+
+    private void released() {
+        Fence given = fence;
+        clear();
+        if (given != null) {
+            claims.released(group, partition, given);
         }
     }
 
-    /**
-     * Makes a call after the earlier ones. Completes when it has returned, or when it cannot be made because the node
-     * stops.
-     */
-    @SuppressWarnings("FutureReturnValueIgnored") // what follows on a call does not fail
-    private CompletableFuture<Void> call(Runnable call) {
-        CompletableFuture<Void> returned = new CompletableFuture<>();
-        calls.thenRun(() -> {
-            try {
-                executor.execute(() -> {
-                    guarded(call);
-                    returned.complete(null);
-                });
-            } catch (RejectedExecutionException e) {
-                log.atDebug().setCause(e).log("The listener to partition {} was not called", partition);
-                returned.complete(null);
+    private void advance() {
+        if (mayCallLost()) {
+            calls.queue(Method.LOST).add(callLost);
+        } else if (mayCallAcquired()) {
+            calls.queue(Method.ACQUIRED).add(callAcquired);
+        } else if (mayCallReleasing()) {
+            calls.queue(Method.RELEASING).add(callReleasing);
+        } else if (phase == Phase.NONE && !isLosing()) {
+            finished.complete(null);
+        }
+    }
+
+    private boolean mayCallAcquired() {
+        return phase == Phase.GRANTED && running.isEmpty() && !lostIsDue;
+    }
+
+    private boolean mayCallReleasing() {
+        return phase == Phase.ACTIVE && moves;
+    }
+
+    private boolean mayCallLost() {
+        return lostIsDue && !running.contains(Method.ACQUIRED);
+    }
+
+    private void callAcquired() {
+        Fence of;
+        synchronized (this) {
+            of = fence;
+            if (of == null || !mayCallAcquired()) {
+                return;
             }
-        });
-        return returned;
+            phase = Phase.ACQUIRING;
+            held = of;
+            running.add(Method.ACQUIRED);
+        }
+        boolean succeeded = calls.call(Method.ACQUIRED, partition, () -> listener.acquired(partition, of));
+        synchronized (this) {
+            running.remove(Method.ACQUIRED);
+            if (phase == Phase.ACQUIRING && succeeded) {
+                phase = Phase.ACTIVE;
+                retryMillis = 0;
+            } else if (phase == Phase.ACQUIRING) {
+                retryMillis = Math.min(MAX_RETRY_MILLIS, Math.max(RETRY_MILLIS, 2 * retryMillis));
+                claims.decline(group, partition, of, retryMillis);
+                lose();
+            }
+            advance();
+        }
+        if (calls.isStopping()) {
+            // The executor may have been shut down meanwhile, so that no other thread is left.
+            Thread.interrupted();
+            callLost();
+        }
     }
 
-    private void guarded(Runnable call) {
-        try {
-            call.run();
-        } catch (RuntimeException | Error e) {
-            log.atError()
-                    .setCause(e)
-                    .addKeyValue("partition", partition)
-                    .log("A listener to partition {} failed", partition);
+    private void callReleasing() {
+        Runnable cancelTimeout = () -> {};
+        synchronized (this) {
+            Fence of = fence;
+            if (of == null || !mayCallReleasing()) {
+                return;
+            }
+            phase = Phase.RELEASING;
+            running.add(Method.RELEASING);
+            if (calls.releaseMillis() == 0) {
+                // The application has chosen not to be waited for, so it is not late.
+                claims.released(group, partition, of);
+            } else {
+                cancelTimeout = claims.schedule(calls.releaseMillis(), () -> timedOut(of));
+            }
+        }
+        boolean succeeded = calls.call(Method.RELEASING, partition, () -> listener.releasing(partition));
+        cancelTimeout.run();
+        synchronized (this) {
+            running.remove(Method.RELEASING);
+            if (phase == Phase.RELEASING && succeeded) {
+                released();
+            } else if (phase == Phase.RELEASING) {
+                loseThenHandOver();
+            }
+            advance();
+        }
+    }
+
+    /** The claims report that the partition has moved. With a release timeout of zero, {@code releasing} may still run. */
+    synchronized void moved() {
+        if (phase == Phase.RELEASING && calls.releaseMillis() == 0) {
+            held = null;
+        } else {
+            lose();
+        }
+    }
+
+    private synchronized void timedOut(Fence of) {
+        if (phase == Phase.RELEASING && has(of)) {
+            calls.timedOut(partition);
+            loseThenHandOver();
+        }
+    }
+
+    private void loseThenHandOver() {
+        handOver = fence;
+        claims.schedule(LOST_MILLIS, this::handOver);
+        lose();
+    }
+
+    private synchronized void handOver() {
+        Fence given = handOver;
+        handOver = null;
+        if (given != null) {
+            claims.released(group, partition, given);
+        }
+    }
+
+    private void callLost() {
+        synchronized (this) {
+            if (!mayCallLost()) {
+                return;
+            }
+            lostIsDue = false;
+            running.add(Method.LOST);
+        }
+        calls.call(Method.LOST, partition, () -> listener.lost(partition));
+        synchronized (this) {
+            running.remove(Method.LOST);
+            handOver();
+            advance();
         }
     }
 }

@@ -37,7 +37,10 @@ public interface ShardGroup extends AutoCloseable {
      */
     Optional<NodeId> owner(int partition);
 
-    /** The fence of a partition that this node may work on now; empty if it may not. */
+    /**
+     * The fence of a partition that this node may work on now; empty if it may not. A partition is held from the call of
+     * {@link ShardListener#acquired} until it is released or lost.
+     */
     Optional<Fence> held(int partition);
 
     /** The partitions that this node has, in order. */

@@ -14,12 +14,17 @@ public final class ShardOptions {
     /** The largest number of partitions in a group. */
     public static final int MAX_PARTITIONS = ClaimOptions.MAX_SEATS;
 
+    /** The largest value of {@link #threads}. */
+    public static final int MAX_THREADS = 64;
+
     private final int partitions;
     private final Duration releaseTimeout;
+    private final int threads;
 
     private ShardOptions(Builder from) {
         this.partitions = from.partitions;
         this.releaseTimeout = from.releaseTimeout;
+        this.threads = from.threads;
     }
 
     /** Starts with the defaults. */
@@ -34,9 +39,17 @@ public final class ShardOptions {
         return partitions;
     }
 
-    /** How long the application may take to finish with a partition that moves. */
+    /**
+     * How long one call of {@link ShardListener#releasing} may take. The time that a call waits for a thread does not
+     * count. With zero, the partition is handed over as soon as the call begins.
+     */
     public Duration releaseTimeout() {
         return releaseTimeout;
+    }
+
+    /** How many calls of each method of the listener may run, and block, at once. */
+    public int threads() {
+        return threads;
     }
 
     /** Makes {@link ShardOptions}. For one thread. */
@@ -44,6 +57,7 @@ public final class ShardOptions {
 
         private int partitions = 256;
         private Duration releaseTimeout = Duration.ofSeconds(10);
+        private int threads = 8;
 
         private Builder() {}
 
@@ -59,6 +73,12 @@ public final class ShardOptions {
             return this;
         }
 
+        /** Sets {@link ShardOptions#threads}, 1 to {@value #MAX_THREADS}; 8 if not set. */
+        public Builder threads(int threads) {
+            this.threads = threads;
+            return this;
+        }
+
         /**
          * Creates the options.
          *
@@ -71,6 +91,9 @@ public final class ShardOptions {
             }
             if (releaseTimeout.isNegative() || releaseTimeout.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException("releaseTimeout must be from 0 to 5 min, found " + releaseTimeout);
+            }
+            if (threads < 1 || threads > MAX_THREADS) {
+                throw new IllegalArgumentException("threads must be from 1 to " + MAX_THREADS + ", found " + threads);
             }
             return new ShardOptions(this);
         }

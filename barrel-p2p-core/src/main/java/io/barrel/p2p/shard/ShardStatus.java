@@ -13,12 +13,22 @@ public final class ShardStatus {
     private final int partitions;
     private final Map<NodeId, Integer> owners;
     private final List<NodeId> conflicting;
+    private final int acquiring;
+    private final List<Integer> failed;
 
-    ShardStatus(String name, int partitions, Map<NodeId, Integer> owners, List<NodeId> conflicting) {
+    ShardStatus(
+            String name,
+            int partitions,
+            Map<NodeId, Integer> owners,
+            List<NodeId> conflicting,
+            int acquiring,
+            List<Integer> failed) {
         this.name = name;
         this.partitions = partitions;
         this.owners = Collections.unmodifiableMap(new TreeMap<>(owners));
         this.conflicting = List.copyOf(conflicting);
+        this.acquiring = acquiring;
+        this.failed = List.copyOf(failed);
     }
 
     /** The name of the group. */
@@ -44,5 +54,18 @@ public final class ShardStatus {
     /** Nodes that get no partitions because they take part with another number of partitions. */
     public List<NodeId> conflicting() {
         return conflicting;
+    }
+
+    /** How many partitions this node has whose call of {@link ShardListener#acquired} waits for a thread or still runs. */
+    public int acquiring() {
+        return acquiring;
+    }
+
+    /**
+     * The partitions that nobody serves because {@link ShardListener#acquired} threw on this node, in order. Between the
+     * attempts, all nodes count them as {@linkplain #unowned unowned}.
+     */
+    public List<Integer> failed() {
+        return failed;
     }
 }

@@ -8,12 +8,17 @@ import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.wire.NodeId;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /** The shards of a node. It keeps its groups while the node is stopped and started again. Any thread. */
 public final class ShardingClient implements Sharding {
@@ -23,6 +28,9 @@ public final class ShardingClient implements Sharding {
     private final Claims claims;
     private final Map<String, JoinedGroup> joined = new ConcurrentHashMap<>();
 
+    /** Those that are joined, and those that were closed and still release their partitions. */
+    private final Set<JoinedGroup> live = ConcurrentHashMap.newKeySet();
+
     /** Creates a client that takes part in no group yet. */
     public ShardingClient(Claims claims) {
         this.claims = claims;
@@ -31,20 +39,28 @@ public final class ShardingClient implements Sharding {
     @Override
     public ShardGroup join(String name, ShardOptions options, ShardListener listener) {
         String group = NAMES.group(name);
-        JoinedGroup joins = new JoinedGroup(name, group, options.partitions(), listener, claims, joined::remove);
+        JoinedGroup joins = new JoinedGroup(name, group, options, listener, claims, this::close);
         if (joined.putIfAbsent(name, joins) != null) {
             throw new IllegalArgumentException("This node already takes part in the group " + name);
         }
-        ClaimOptions claim = new ClaimOptions(
-                options.partitions(),
-                Placement.SPREAD,
-                true,
-                0,
-                false,
-                1,
-                options.releaseTimeout().toMillis());
+        live.add(joins);
+        // A partition's time starts with its call of releasing, which only the group knows.
+        ClaimOptions claim =
+                new ClaimOptions(options.partitions(), Placement.SPREAD, true, 0, false, 1, ClaimOptions.UNLIMITED);
         claims.join(group, claim, null, joins);
         return joins;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // quitting does not fail
+    private void close(JoinedGroup group) {
+        if (joined.remove(group.name(), group)) {
+            group.quit().thenRun(() -> live.remove(group));
+        }
+    }
+
+    /** The node starts, and has no partitions yet. */
+    public void started() {
+        live.forEach(JoinedGroup::started);
     }
 
     /**
@@ -52,8 +68,54 @@ public final class ShardingClient implements Sharding {
      * the next start.
      */
     public CompletableFuture<Void> retire() {
-        return CompletableFuture.allOf(
-                joined.values().stream().map(JoinedGroup::retire).toArray(CompletableFuture[]::new));
+        return forAll(JoinedGroup::retire);
+    }
+
+    /**
+     * Calls {@link ShardListener#lost} for all partitions that the application still has. No more are taken until the
+     * next start.
+     *
+     * @return completes when the calls have returned
+     */
+    public CompletableFuture<Void> abandon() {
+        return forAll(JoinedGroup::abandon);
+    }
+
+    /** As {@link #abandon}, and hands the partitions over when the calls have returned, or after a second. */
+    @SuppressWarnings("FutureReturnValueIgnored") // abandoning does not fail
+    public CompletableFuture<Void> retireNow() {
+        return forAll(group -> {
+            CompletableFuture<Void> waited = new CompletableFuture<>();
+            claims.schedule(OwnPartition.LOST_MILLIS, () -> waited.complete(null));
+            group.abandon().thenRun(() -> waited.complete(null));
+            return waited.thenCompose(done -> group.pause());
+        });
+    }
+
+    /** The node stops, and the grace period of listeners is over. */
+    public void stopping() {
+        live.forEach(JoinedGroup::stopping);
+    }
+
+    private CompletableFuture<Void> forAll(Function<JoinedGroup, CompletableFuture<Void>> step) {
+        return CompletableFuture.allOf(live.stream().map(step).toArray(CompletableFuture[]::new));
+    }
+
+    /** Registers the meters of shards. */
+    public void bindTo(MeterRegistry registry) {
+        gauge(registry, "active", JoinedGroup::active);
+        gauge(registry, "acquiring", JoinedGroup::acquiring);
+        gauge(registry, "failed", group -> group.failed().size());
+    }
+
+    private void gauge(MeterRegistry registry, String state, ToIntFunction<JoinedGroup> count) {
+        Gauge.builder(
+                        "barrel.p2p.shard.partitions",
+                        live,
+                        all -> all.stream().mapToInt(count).sum())
+                .description("Partitions of shards on this node, by state")
+                .tag("state", state)
+                .register(registry);
     }
 
     @Override
@@ -64,7 +126,7 @@ public final class ShardingClient implements Sharding {
                 .toList();
     }
 
-    private static ShardStatus status(String name, GroupView view) {
+    private ShardStatus status(String name, GroupView view) {
         Map<NodeId, Integer> owners = new HashMap<>();
         List<NodeId> conflicting = new ArrayList<>();
         for (Participant participant : view.participants()) {
@@ -80,6 +142,13 @@ public final class ShardingClient implements Sharding {
                 owners.merge(holder.holder(), 1, Integer::sum);
             }
         }
-        return new ShardStatus(name, view.seats(), owners, conflicting);
+        JoinedGroup here = joined.get(name);
+        return new ShardStatus(
+                name,
+                view.seats(),
+                owners,
+                conflicting,
+                here == null ? 0 : here.acquiring(),
+                here == null ? List.of() : here.failed());
     }
 }

@@ -1,0 +1,117 @@
+package io.barrel.p2p.leader;
+
+import io.barrel.p2p.claim.Claims;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Since when an election has no leader, and the callers that wait for one. Any thread. */
+final class Vacancy {
+
+    private final Claims claims;
+    private final Supplier<String> cause;
+    private final Set<CompletableFuture<Void>> waiting = new HashSet<>();
+    private boolean running;
+    private boolean ledHere;
+    private boolean ledElsewhere;
+    private long since;
+
+    /**
+     * Begins without a leader.
+     *
+     * @param cause says why nobody leads, and what to do
+     */
+    Vacancy(Claims claims, Supplier<String> cause) {
+        this.claims = claims;
+        this.cause = cause;
+        this.running = claims.isRunning();
+        this.since = claims.now();
+    }
+
+    /** The node starts, and knows no leader yet. */
+    synchronized void started() {
+        running = true;
+        ledElsewhere = false;
+        since = claims.now();
+    }
+
+    /** The node has stopped, or no longer takes part. */
+    synchronized void stopped() {
+        running = false;
+        endAll(notRunning());
+    }
+
+    private static IllegalStateException notRunning() {
+        return new IllegalStateException("The node does not run, or no longer takes part in the election");
+    }
+
+    synchronized void ledHere(boolean led) {
+        update(led, ledElsewhere);
+    }
+
+    synchronized void ledElsewhere(boolean led) {
+        update(ledHere, led);
+    }
+
+    private void update(boolean here, boolean elsewhere) {
+        if (ledHere || ledElsewhere) {
+            since = claims.now();
+        }
+        ledHere = here;
+        ledElsewhere = elsewhere;
+        if (here || elsewhere) {
+            endAll(null);
+        }
+    }
+
+    /** As {@link Candidacy#decided}. */
+    @SuppressWarnings("FutureReturnValueIgnored") // cleaning up does not fail
+    synchronized CompletableFuture<Void> await(long maxMillis) {
+        if (!running) {
+            return CompletableFuture.failedFuture(notRunning());
+        }
+        if (ledHere || ledElsewhere) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long left = since + maxMillis - claims.now();
+        if (left <= 0) {
+            return CompletableFuture.failedFuture(new TimeoutException(cause.get()));
+        }
+        CompletableFuture<Void> decided = new CompletableFuture<>();
+        waiting.add(decided);
+        Runnable cancelTimeout = claims.schedule(left, () -> timedOut(decided));
+        decided.whenComplete((done, failure) -> {
+            cancelTimeout.run();
+            forget(decided);
+        });
+        return claims.awaitable(decided);
+    }
+
+    private synchronized boolean forget(CompletableFuture<Void> decided) {
+        return waiting.remove(decided);
+    }
+
+    private void timedOut(CompletableFuture<Void> decided) {
+        if (forget(decided)) {
+            end(decided, new TimeoutException(cause.get()));
+        }
+    }
+
+    private void endAll(@Nullable Exception failure) {
+        Set<CompletableFuture<Void>> all = Set.copyOf(waiting);
+        waiting.clear();
+        all.forEach(decided -> end(decided, failure));
+    }
+
+    /** Not on the loop: the stages that depend on the future are code of the application. */
+    private void end(CompletableFuture<Void> decided, @Nullable Exception failure) {
+        if (failure == null) {
+            claims.complete(decided, null);
+        } else {
+            claims.fail(decided, failure);
+        }
+    }
+}

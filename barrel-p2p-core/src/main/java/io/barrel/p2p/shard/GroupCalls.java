@@ -1,0 +1,125 @@
+package io.barrel.p2p.shard;
+
+import io.barrel.p2p.claim.Callback;
+import io.barrel.p2p.claim.Claims;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * The calls of one group's listener: their threads, and the log of those that fail or are late. Each method has a queue
+ * of its own, so that {@code lost} does not wait behind slow calls of {@code releasing}. Any thread.
+ */
+final class GroupCalls {
+
+    /** The logger that the manual names. */
+    private static final Logger log = LoggerFactory.getLogger(OwnPartition.class);
+
+    /** The same problem of a group is logged once in this time, and at debug level otherwise. */
+    private static final long QUIET_MILLIS = 60_000;
+
+    /** A method of {@link ShardListener}. */
+    enum Method {
+        ACQUIRED,
+        RELEASING,
+        LOST
+    }
+
+    private final String name;
+    private final ShardOptions options;
+    private final Claims claims;
+    private final Map<Method, CallQueue> queues = new EnumMap<>(Method.class);
+    private final Map<String, Long> loggedAt = new HashMap<>();
+    private volatile boolean stopping;
+
+    GroupCalls(String name, ShardOptions options, Claims claims) {
+        this.name = name;
+        this.options = options;
+        this.claims = claims;
+        for (Method method : Method.values()) {
+            queues.put(method, new CallQueue(options.threads(), task -> claims.execute(Callback.SHARDS, task)));
+        }
+    }
+
+    long releaseMillis() {
+        return options.releaseTimeout().toMillis();
+    }
+
+    CallQueue queue(Method method) {
+        return Objects.requireNonNull(queues.get(method));
+    }
+
+    /** The node is about to stop. */
+    void stopping() {
+        stopping = true;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** The node has started. */
+    void restart() {
+        stopping = false;
+        synchronized (loggedAt) {
+            loggedAt.clear();
+        }
+        queues.values().forEach(CallQueue::restart);
+    }
+
+    /** Calls a method of the listener. Returns false if it threw, which is logged. */
+    boolean call(Method method, int partition, Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (RuntimeException | Error e) {
+            String word = method.name().toLowerCase(Locale.ROOT);
+            log.atLevel(isNews(word) ? Level.ERROR : Level.DEBUG)
+                    .setCause(e)
+                    .addKeyValue("shards", name)
+                    .addKeyValue("partition", partition)
+                    .log(
+                            "A listener to partition {} failed in {}, in the group {}. {}",
+                            partition,
+                            word,
+                            name,
+                            switch (method) {
+                                case ACQUIRED -> "Nobody serves the partition until another attempt succeeds";
+                                case RELEASING -> "The partition gets lost, and is handed over";
+                                case LOST -> "Its work may go on beside that of the next owner";
+                            });
+            return false;
+        }
+    }
+
+    /** A call of {@code releasing} has outlasted its timeout. */
+    void timedOut(int partition) {
+        log.atLevel(isNews("timeout") ? Level.WARN : Level.DEBUG)
+                .addKeyValue("shards", name)
+                .addKeyValue("partition", partition)
+                .log(
+                        "Releasing partition {} of the group {} did not end within the release timeout of {} ms. The"
+                                + " partition gets lost and is handed over, so two nodes may work on it. Make releasing"
+                                + " faster, or raise ShardOptions.releaseTimeout",
+                        partition,
+                        name,
+                        releaseMillis());
+    }
+
+    private boolean isNews(String problem) {
+        long now = claims.now();
+        synchronized (loggedAt) {
+            Long last = loggedAt.get(problem);
+            if (last != null && now - last < QUIET_MILLIS) {
+                return false;
+            }
+            loggedAt.put(problem, now);
+            return true;
+        }
+    }
+}

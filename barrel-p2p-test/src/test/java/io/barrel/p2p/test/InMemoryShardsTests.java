@@ -1,0 +1,345 @@
+package io.barrel.p2p.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.shard.ShardGroup;
+import io.barrel.p2p.shard.ShardListener;
+import io.barrel.p2p.shard.ShardOptions;
+import io.barrel.p2p.shard.ShardStatus;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Listeners to shards that are slow or throw, under virtual time. The calls of one node run one at a time there. */
+class InMemoryShardsTests {
+
+    private static final int PARTITIONS = 64;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
+
+    private final InMemoryCluster cluster = TestCluster.builder(2).seed(1).inMemory();
+    private final Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.shard");
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    private final ShardOptions.Builder options = ShardOptions.builder().partitions(PARTITIONS);
+    private final Worker first = new Worker(0);
+    private final Worker second = new Worker(1);
+
+    /** Partitions that were acquired while a listener still had them. */
+    private final List<Integer> overlaps = new ArrayList<>();
+
+    /** Since when each partition has been without a listener, and the longest such time. */
+    private final Map<Integer, Duration> freeSince = new HashMap<>();
+
+    private Duration longestGap = Duration.ZERO;
+
+    private final class Worker implements ShardListener {
+
+        final int node;
+        final Set<Integer> has = new HashSet<>();
+        final List<Integer> lost = new ArrayList<>();
+        IntConsumer onAcquired = partition -> {};
+        IntConsumer onReleasing = partition -> {};
+
+        Worker(int node) {
+            this.node = node;
+        }
+
+        ShardGroup join() {
+            return cluster.node(node).p2p().shards().join("orders", options.build(), this);
+        }
+
+        ShardGroup joinAndGetAll() {
+            ShardGroup group = join();
+            cluster.await(() -> has.size() == PARTITIONS, PATIENCE);
+            return group;
+        }
+
+        ShardStatus status() {
+            return cluster.node(node).p2p().shards().groups().get(0);
+        }
+
+        @Override
+        public void acquired(int partition, Fence fence) {
+            if (first.has.contains(partition) || second.has.contains(partition)) {
+                overlaps.add(partition);
+            }
+            Duration gap = cluster.now().minus(freeSince.getOrDefault(partition, cluster.now()));
+            longestGap = gap.compareTo(longestGap) > 0 ? gap : longestGap;
+            has.add(partition);
+            onAcquired.accept(partition);
+        }
+
+        @Override
+        public void releasing(int partition) {
+            onReleasing.accept(partition);
+            has.remove(partition);
+            freeSince.put(partition, cluster.now());
+        }
+
+        @Override
+        public void lost(int partition) {
+            has.remove(partition);
+            lost.add(partition);
+        }
+    }
+
+    @BeforeEach
+    void listen() {
+        logged.start();
+        logger.addAppender(logged);
+        cluster.awaitConnected();
+    }
+
+    @AfterEach
+    void close() {
+        logger.detachAppender(logged);
+        cluster.close();
+    }
+
+    private List<String> logged(Level level) {
+        return logged.list.stream()
+                .filter(event -> event.getLevel() == level)
+                .map(ILoggingEvent::getFormattedMessage)
+                .toList();
+    }
+
+    private double gauge(String state) {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        cluster.node(0).p2p().metrics().bindTo(registry);
+        return registry.get("barrel.p2p.shard.partitions")
+                .tag("state", state)
+                .gauge()
+                .value();
+    }
+
+    private void assertDivided() {
+        assertThat(second.has).hasSizeGreaterThan(20).doesNotContainAnyElementsOf(first.has);
+        assertThat(first.has.size() + second.has.size()).isEqualTo(PARTITIONS);
+    }
+
+    @Test
+    void timeOfAPartitionStartsWithItsCall() {
+        first.onReleasing = partition -> cluster.advance(SECOND);
+        first.joinAndGetAll();
+
+        second.join();
+        cluster.advance(Duration.ofMinutes(2));
+
+        assertDivided();
+        assertThat(overlaps).isEmpty();
+        assertThat(first.lost).isEmpty();
+        assertThat(logged(Level.WARN)).isEmpty();
+    }
+
+    @Test
+    void releaseTimeoutThatExpiresIsLoggedAndThePartitionMovesAndGetsLost() {
+        List<Integer> late = new ArrayList<>();
+        List<Integer> movedMeanwhile = new ArrayList<>();
+        first.onReleasing = partition -> {
+            if (late.isEmpty()) {
+                late.add(partition);
+                cluster.advance(Duration.ofSeconds(15));
+                movedMeanwhile.addAll(second.has);
+            }
+        };
+        first.joinAndGetAll();
+
+        second.join();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertDivided();
+        assertThat(logged(Level.WARN))
+                .singleElement()
+                .asString()
+                .contains("partition " + late.get(0) + " of the group orders", "10000 ms");
+        assertThat(movedMeanwhile).isEqualTo(late);
+        assertThat(first.lost).isEqualTo(late);
+    }
+
+    @Test
+    void releaseTimeoutOfZeroMovesAtOnceWithoutAWarning() {
+        options.releaseTimeout(Duration.ZERO);
+        first.onReleasing = partition -> cluster.advance(SECOND);
+        first.joinAndGetAll();
+
+        second.join();
+        cluster.advance(Duration.ofMinutes(2));
+
+        assertDivided();
+        assertThat(overlaps).containsExactlyInAnyOrderElementsOf(second.has);
+        assertThat(first.lost).isEmpty();
+        assertThat(logged(Level.WARN)).isEmpty();
+    }
+
+    @Test
+    void partitionWhoseReleasingThrowsGetsLostBeforeItMoves() {
+        first.onReleasing = partition -> {
+            throw new IllegalStateException("of the test");
+        };
+        first.joinAndGetAll();
+
+        second.join();
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertDivided();
+        assertThat(overlaps).isEmpty();
+        assertThat(logged(Level.ERROR)).singleElement().asString().contains("in releasing, in the group orders");
+    }
+
+    @Test
+    void partitionWhoseAcquiredThrowsHasNoOwnerUntilAnAttemptSucceeds() {
+        List<Fence> attempts = new ArrayList<>();
+        ShardGroup group = first.join();
+        first.onAcquired = partition -> {
+            if (partition == 7) {
+                attempts.add(group.held(7).orElseThrow());
+                throw new IllegalStateException("of the test");
+            }
+        };
+        cluster.advance(Duration.ofSeconds(55));
+
+        assertThat(group.held()).hasSize(PARTITIONS - 1).doesNotContain(7);
+        assertThat(group.owner(7)).isEmpty();
+        assertThat(first.status().failed()).containsExactly(7);
+        assertThat(second.status().unowned()).as("as another node sees it").isEqualTo(1);
+        assertThat(gauge("failed")).isEqualTo(1);
+        assertThat(gauge("active")).isEqualTo(PARTITIONS - 1);
+        assertThat(attempts).hasSize(6).isSorted().doesNotHaveDuplicates();
+        assertThat(first.lost).hasSameSizeAs(attempts).containsOnly(7);
+        assertThat(logged(Level.ERROR)).singleElement().asString().contains("partition 7", "group orders");
+
+        first.onAcquired = partition -> {};
+        cluster.advance(Duration.ofSeconds(35));
+
+        assertThat(first.has).hasSize(PARTITIONS);
+        assertThat(first.status().failed()).isEmpty();
+        assertThat(second.status().unowned()).isZero();
+        assertThat(overlaps).isEmpty();
+    }
+
+    @Test
+    void failedPartitionThatAnotherNodeTakesIsNoLongerFailed() {
+        first.onAcquired = partition -> {
+            throw new IllegalStateException("of the test");
+        };
+        first.join();
+        cluster.advance(Duration.ofSeconds(20));
+        assertThat(first.status().failed()).hasSize(PARTITIONS);
+
+        second.join();
+        cluster.advance(Duration.ofSeconds(20));
+
+        assertThat(second.has).isNotEmpty();
+        assertThat(first.status().failed())
+                .doesNotContainAnyElementsOf(second.has)
+                .hasSize(PARTITIONS - second.has.size());
+    }
+
+    @Test
+    void partitionsWhoseAcquiredHasNotReturnedAreShown() {
+        List<Double> acquiring = new ArrayList<>();
+        first.onAcquired = partition -> acquiring.add((double) first.status().acquiring());
+        first.joinAndGetAll();
+
+        assertThat(acquiring).startsWith((double) PARTITIONS).endsWith(1.0);
+        assertThat(gauge("acquiring")).isZero();
+    }
+
+    @Test
+    void nodeThatRetiresHandsOverEachPartitionAtOnceAndItsLeadershipsFirst() {
+        cluster.node(0).p2p().leaders().campaign("rollup");
+        first.joinAndGetAll();
+        cluster.node(1).p2p().leaders().campaign("rollup");
+        second.join();
+        cluster.advance(Duration.ofSeconds(20));
+        List<Boolean> ledElsewhere = new ArrayList<>();
+        first.onReleasing = partition -> {
+            cluster.advance(SECOND);
+            ledElsewhere.add(cluster.node(1).p2p().leaders().isLeader("rollup"));
+        };
+
+        CompletableFuture<Void> retired = cluster.node(0).p2p().retire().toCompletableFuture();
+        cluster.await(() -> retired.isDone() && second.has.size() == PARTITIONS, PATIENCE);
+
+        assertThat(overlaps).isEmpty();
+        assertThat(longestGap).isLessThan(SECOND);
+        assertThat(ledElsewhere).containsOnly(true);
+    }
+
+    @Test
+    void partitionsThatAreNotReleasedWithinTheBoundGetLostBeforeTheyMove() {
+        first.joinAndGetAll();
+        second.join();
+        cluster.advance(Duration.ofSeconds(20));
+        int before = first.has.size();
+        first.onReleasing = partition -> cluster.advance(Duration.ofMillis(900));
+        Duration start = cluster.now();
+
+        CompletableFuture<Void> retired =
+                cluster.node(0).p2p().retire(Duration.ofSeconds(5)).toCompletableFuture();
+        cluster.await(() -> retired.isDone() && second.has.size() == PARTITIONS, PATIENCE);
+
+        assertThat(cluster.now().minus(start)).isLessThan(Duration.ofSeconds(6));
+        assertThat(retired).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
+        assertThat(first.lost).hasSize(before - 5);
+        assertThat(overlaps).isEmpty();
+        assertThat(logged(Level.WARN))
+                .singleElement()
+                .asString()
+                .contains((before - 5) + " partitions of the group orders");
+    }
+
+    @Test
+    void nodeThatCrashedAndStartsAgainLosesItsPartitionsBeforeItAcquiresThem() {
+        ShardGroup group = first.joinAndGetAll();
+
+        cluster.crash(cluster.node(0));
+        cluster.restart(cluster.node(0));
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(first.lost).hasSize(PARTITIONS);
+        assertThat(group.held()).hasSize(PARTITIONS).isEqualTo(first.has);
+        assertThat(overlaps).isEmpty();
+    }
+
+    @Test
+    void groupCanBeJoinedAgainWhileItsFormerListenerStillReleases() {
+        first.onReleasing = partition -> cluster.advance(Duration.ofMillis(100));
+        first.joinAndGetAll().close();
+
+        ShardGroup again = cluster.node(0).p2p().shards().join("orders", options.build(), second);
+        cluster.advance(Duration.ofMinutes(1));
+
+        assertThat(again.held()).hasSize(PARTITIONS);
+        assertThat(first.has).isEmpty();
+        assertThat(overlaps).isEmpty();
+    }
+
+    @Test
+    void boundsAreChecked() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> options.threads(0).build())
+                .withMessageContaining("1 to 64");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> cluster.node(0).p2p().retire(SECOND.negated()))
+                .withMessageContaining("0 to 1 day");
+    }
+}
