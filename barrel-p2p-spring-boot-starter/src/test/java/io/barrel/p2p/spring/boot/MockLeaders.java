@@ -53,6 +53,8 @@ public final class MockLeaders {
         given(orders.owners()).willReturn(Map.of(MockNode.SELF, 15));
         given(orders.unowned()).willReturn(1);
         given(orders.conflicting()).willReturn(List.of(MockNode.PASSIVE));
+        given(orders.acquiring()).willReturn(2);
+        given(orders.failed()).willReturn(List.of(7));
         given(shards.groups()).willReturn(List.of(orders));
         JobRun failed = run(MockNode.PASSIVE, 2, Optional.of("no paper"));
         JobRun last = run(MockNode.SELF, 3, Optional.empty());

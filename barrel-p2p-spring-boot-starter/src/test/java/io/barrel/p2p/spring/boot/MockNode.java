@@ -163,7 +163,7 @@ public final class MockNode {
         given(node.reminders()).willReturn(leaders.reminders);
         given(node.maps()).willReturn(maps.maps);
         given(node.synchronization()).willReturn(sync.synchronization);
-        given(node.retire()).willReturn(CompletableFuture.completedStage(null));
+        given(node.retire(any())).willReturn(CompletableFuture.completedStage(null));
         given(node.trustStore()).willReturn(trustStore);
         given(node.keyRotation()).willReturn(keyRotation);
         given(node.revocations()).willReturn(revocations);

@@ -24,6 +24,12 @@ final class P2pLeaveLifecycle implements SmartLifecycle {
 
     private static final long LEAVE_MILLIS = 1_500;
 
+    /** How long {@link BarrelP2p#retire(Duration)} may take beyond its timeout. */
+    private static final long LOST_MILLIS = 1_000;
+
+    /** Jobs and shards get this time even if other work has used all. */
+    private static final long MIN_RETIRE_MILLIS = LEAVE_MILLIS - LOST_MILLIS;
+
     private static final Logger logger = LoggerFactory.getLogger(P2pLeaveLifecycle.class);
 
     private final BarrelP2p node;
@@ -78,9 +84,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle {
         long deadline = System.nanoTime() + patience.toNanos();
         within(patience.toMillis(), this::finish)
                 .handle(P2pLeaveLifecycle::warnOfWork)
-                .thenCompose(done -> within(
-                        Math.max(LEAVE_MILLIS, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime())),
-                        node::retire))
+                .thenCompose(done -> retire(deadline))
                 .handle(P2pLeaveLifecycle::warnOfWork)
                 .thenCompose(done -> within(LEAVE_MILLIS, node::leave))
                 .whenComplete((views, failure) -> {
@@ -93,6 +97,12 @@ final class P2pLeaveLifecycle implements SmartLifecycle {
                     }
                     callback.run();
                 });
+    }
+
+    /** The node keeps the deadline itself, so that partitions which were not released get {@code lost} before it leaves. */
+    private CompletionStage<?> retire(long deadline) {
+        long left = Math.max(MIN_RETIRE_MILLIS, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+        return within(left + LOST_MILLIS, () -> node.retire(Duration.ofMillis(left)));
     }
 
     private CompletionStage<?> finish() {

@@ -9,7 +9,8 @@ import org.springframework.core.annotation.AliasFor;
 
 /**
  * Runs a method of a bean only on the node that leads an election. On other nodes, a call returns at once. Each node
- * that has the bean takes part in the election.
+ * that has the bean takes part in the election. While nobody leads, as after the start or during a failover, a call
+ * {@linkplain #maxWait waits} for the election.
  *
  * <p>Only calls through Spring are checked: those of {@code @Scheduled}, {@code @EventListener} and {@code @Async}
  * methods, and those from other beans. A call from within the same object is not. With {@code @Transactional}, no
@@ -49,4 +50,14 @@ public @interface LeaderOnly {
      * for some seconds, and a run that is due in that time does not take place.
      */
     boolean mayMissTicks() default false;
+
+    /**
+     * How long calls wait for a leader, such as {@code "2m"}; from {@code "0s"} to a day. The time is counted from the
+     * start of the node or the loss of the last leader. After it, calls are skipped at once, with a warning, until a node
+     * leads. A call before the node has started, as from {@code @PostConstruct}, is skipped with a warning too.
+     *
+     * <p>By default it is {@code barrel.p2p.claim.arrival-timeout} plus 10 s, and a method that {@code @Scheduled} calls
+     * more often than that does not wait: its next tick comes soon. {@code ${…}} and {@code #{…}} are resolved at start-up.
+     */
+    String maxWait() default "";
 }

@@ -6,9 +6,11 @@ import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -17,11 +19,20 @@ import org.springframework.scheduling.annotation.Schedules;
 /**
  * A method with {@link LeaderOnly}.
  *
+ * @param name its name in the log
  * @param election the name of its election
  * @param interrupt whether its thread is interrupted when the leadership is lost
  * @param returned its return type
+ * @param maxWait how long its calls wait for a leader; null for the default
+ * @param interval the time between its ticks; null if {@code @Scheduled} does not repeat it
  */
-record LeaderOnlyMethod(String election, boolean interrupt, Class<?> returned) {
+record LeaderOnlyMethod(
+        String name,
+        String election,
+        boolean interrupt,
+        Class<?> returned,
+        @Nullable Duration maxWait,
+        @Nullable Duration interval) {
 
     private static final GroupNames NAMES = new GroupNames("", "an election", LeaderElection.MAX_NAME);
     private static final String NAME_REMEDY = "Name an election, such as @LeaderOnly(\"rollup\").";
@@ -39,7 +50,33 @@ record LeaderOnlyMethod(String election, boolean interrupt, Class<?> returned) {
             requireNoCron(annotated, method);
         }
         String election = annotated.resolve("election", annotation.election(), NAMES::group, NAME_REMEDY);
-        return new LeaderOnlyMethod(election, annotation.interrupt(), method.getReturnType());
+        return new LeaderOnlyMethod(
+                method.getDeclaringClass().getSimpleName() + "." + method.getName(),
+                election,
+                annotation.interrupt(),
+                method.getReturnType(),
+                maxWait(annotated, annotation.maxWait()),
+                ScheduledInterval.of(annotated));
+    }
+
+    private static @Nullable Duration maxWait(AnnotatedMethod annotated, String text) {
+        return text.isEmpty()
+                ? null
+                : parseWait(annotated.resolve(
+                        "maxWait", text, LeaderOnlyMethod::parseWait, "Give a duration such as \"2m\"."));
+    }
+
+    private static Duration parseWait(String text) {
+        Duration wait = DurationStyle.detectAndParse(text);
+        if (wait.isNegative() || wait.compareTo(Duration.ofDays(1)) > 0) {
+            throw new IllegalArgumentException("it must be from 0s to 1d");
+        }
+        return wait;
+    }
+
+    /** Whether {@code @Scheduled} calls it again in less than that time. */
+    boolean repeatsWithin(Duration time) {
+        return interval != null && interval.compareTo(time) < 0;
     }
 
     private static void requireProxied(AnnotatedMethod annotated, Method method) {

@@ -6,14 +6,18 @@ import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 
 /**
  * Creates a proxy for each bean with {@link LeaderOnly} methods. The proxy checks the leadership before a transaction
@@ -22,6 +26,8 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProcessor {
 
     private static final long serialVersionUID = 1L;
+
+    private static final Logger log = LoggerFactory.getLogger(LeaderOnlyProxies.class);
 
     private final transient ConfigurableBeanFactory beans;
 
@@ -53,7 +59,24 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
         Map<Method, LeaderOnly> methods =
                 MethodIntrospector.selectMethods(type, (MethodIntrospector.MetadataLookup<@Nullable LeaderOnly>)
                         method -> AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
-        methods.forEach((method, annotation) ->
-                LeaderOnlyMethod.of(new AnnotatedMethod(beans, bean, type, method, LeaderOnly.class), annotation));
+        methods.forEach((method, annotation) -> {
+            AnnotatedMethod annotated = new AnnotatedMethod(beans, bean, type, method, LeaderOnly.class);
+            LeaderOnlyMethod.of(annotated, annotation);
+            if (isInitMethod(type, method)) {
+                log.atWarn()
+                        .log(
+                                "The @LeaderOnly method {} runs on every node: Spring calls an init method such as"
+                                        + " @PostConstruct without the proxy, and before the node starts. Use"
+                                        + " @EventListener(ApplicationReadyEvent.class) instead",
+                                annotated.name());
+            }
+        });
+    }
+
+    private static boolean isInitMethod(Class<?> type, Method method) {
+        return MergedAnnotations.from(method).isPresent("jakarta.annotation.PostConstruct")
+                || (InitializingBean.class.isAssignableFrom(type)
+                        && method.getName().equals("afterPropertiesSet")
+                        && method.getParameterCount() == 0);
     }
 }

@@ -26,6 +26,7 @@ final class LeaderWork implements WorkUnderWay {
     private final Supplier<Stream<Candidacy>> given;
     private final List<Candidacy> candidacies = new CopyOnWriteArrayList<>();
     private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private final ElectionWait wait;
     private volatile @Nullable CompletableFuture<Void> finished;
 
     /**
@@ -33,7 +34,8 @@ final class LeaderWork implements WorkUnderWay {
      *
      * @param given the candidacies of the application, whose options apply to their elections
      */
-    LeaderWork(Supplier<LeaderElection> leaders, Supplier<Stream<Candidacy>> given) {
+    LeaderWork(Supplier<LeaderElection> leaders, Supplier<Stream<Candidacy>> given, ElectionWait wait) {
+        this.wait = wait;
         this.leaders = leaders;
         this.given = given;
     }
@@ -45,6 +47,7 @@ final class LeaderWork implements WorkUnderWay {
      */
     Subscription enter(String election) {
         finished = null;
+        wait.start();
         Candidacy own = given.get()
                 .filter(candidacy -> candidacy.election().equals(election))
                 .findFirst()
@@ -61,10 +64,13 @@ final class LeaderWork implements WorkUnderWay {
         };
     }
 
-    /** Calls a method if this node leads. Returns its result, or an empty one if the method did not run. */
+    /**
+     * Calls a method if this node leads, after waiting for the election if nobody does. Returns its result, or an empty
+     * one if the method did not run.
+     */
     @Nullable
     Object call(LeaderOnlyMethod method, MethodInvocation invocation) throws Throwable {
-        Leadership leadership = leadership(method.election());
+        Leadership leadership = leadership(method);
         if (leadership == null) {
             return method.nothing();
         }
@@ -80,10 +86,27 @@ final class LeaderWork implements WorkUnderWay {
         }
     }
 
-    private @Nullable Leadership leadership(String election) {
+    private @Nullable Leadership leadership(LeaderOnlyMethod method) {
+        boolean stopping = finished != null;
+        Candidacy candidacy = candidacy(method.election());
+        if (candidacy == null) {
+            if (!stopping) {
+                wait.notStarted(method);
+            }
+            return null;
+        }
+        Leadership leadership = candidacy.leadership().orElse(null);
+        if (leadership != null || stopping) {
+            wait.led(method);
+            return leadership;
+        }
+        return wait.await(method, candidacy) ? candidacy.leadership().orElse(null) : null;
+    }
+
+    private @Nullable Candidacy candidacy(String election) {
         for (Candidacy candidacy : candidacies) {
             if (candidacy.election().equals(election)) {
-                return candidacy.leadership().orElse(null);
+                return candidacy;
             }
         }
         return null;
@@ -97,6 +120,7 @@ final class LeaderWork implements WorkUnderWay {
     public CompletionStage<Void> finish() {
         CompletableFuture<Void> all = new CompletableFuture<>();
         finished = all;
+        wait.stop();
         completeIfIdle();
         return all;
     }

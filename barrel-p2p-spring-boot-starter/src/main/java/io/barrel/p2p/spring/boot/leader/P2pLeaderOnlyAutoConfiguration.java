@@ -19,8 +19,12 @@ public final class P2pLeaderOnlyAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    LeaderWork p2pLeaderWork(ObjectProvider<LeaderElection> leaders, ObjectProvider<Candidacy> candidacies) {
-        return new LeaderWork(leaders::getObject, candidacies::stream);
+    LeaderWork p2pLeaderWork(
+            ObjectProvider<LeaderElection> leaders,
+            ObjectProvider<Candidacy> candidacies,
+            ObjectProvider<ClaimProperties> claims) {
+        ClaimProperties properties = claims.getIfAvailable(() -> ClaimProperties.DEFAULT);
+        return new LeaderWork(leaders::getObject, candidacies::stream, new ElectionWait(properties.arrivalTimeout()));
     }
 
     /** Needed in each context, because it processes only beans of its own context. */

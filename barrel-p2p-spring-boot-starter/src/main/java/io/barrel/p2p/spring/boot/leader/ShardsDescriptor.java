@@ -27,8 +27,17 @@ record ShardsDescriptor(List<Group> shards, int total) implements OperationRespo
      * @param owners the first {@value #LIMIT} nodes that take part, ordered by name
      * @param unowned how many partitions have no owner at the moment
      * @param conflicting nodes that get no partitions because they take part with another number of partitions
+     * @param acquiring how many partitions this node has whose call of {@code acquired} has not returned yet
+     * @param failed the partitions that nobody serves because {@code acquired} threw on this node
      */
-    public record Group(String group, int partitions, List<Owner> owners, int unowned, List<String> conflicting) {
+    public record Group(
+            String group,
+            int partitions,
+            List<Owner> owners,
+            int unowned,
+            List<String> conflicting,
+            int acquiring,
+            List<Integer> failed) {
 
         private static Group of(ShardStatus status) {
             return new Group(
@@ -42,7 +51,9 @@ record ShardsDescriptor(List<Group> shards, int total) implements OperationRespo
                     status.conflicting().stream()
                             .limit(LIMIT)
                             .map(NodeId::value)
-                            .toList());
+                            .toList(),
+                    status.acquiring(),
+                    status.failed());
         }
     }
 

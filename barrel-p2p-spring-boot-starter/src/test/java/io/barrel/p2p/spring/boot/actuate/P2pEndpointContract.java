@@ -145,7 +145,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
         assertJson(get("/leaders/shop/reports"), REPORTS);
         assertJson(get("/shards"), """
                 {"shards": [{"group": "orders", "partitions": 16, "owners": [{"node": "orders@a", "partitions": 15}],
-                             "unowned": 1, "conflicting": ["orders@c"]}],
+                             "unowned": 1, "conflicting": ["orders@c"], "acquiring": 2, "failed": [7]}],
                  "total": 1}""");
         assertJson(get("/schedules"), "{'schedules': [" + INVOICES.formatted("") + "], 'total': 1}");
         assertJson(get("/schedules/invoices"), INVOICES.formatted(INVOICES_RAN));

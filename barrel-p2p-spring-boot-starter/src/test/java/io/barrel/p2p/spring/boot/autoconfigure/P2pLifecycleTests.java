@@ -149,14 +149,14 @@ class P2pLifecycleTests {
         CompletableFuture<Void> underWay = new CompletableFuture<>();
         CompletableFuture<Void> retiring = new CompletableFuture<>();
         work = underWay;
-        given(mock.node.retire()).willReturn(retiring);
+        given(mock.node.retire(any())).willReturn(retiring);
         AtomicBoolean called = new AtomicBoolean();
         mock.node.start();
         new P2pLeaveLifecycle(mock.node, () -> Stream.of(() -> work), Duration.ofHours(1)).stop(() -> called.set(true));
 
-        verify(mock.node, never()).retire();
+        verify(mock.node, never()).retire(any());
         underWay.complete(null);
-        verify(mock.node).retire();
+        verify(mock.node).retire(any());
         verify(mock.node, never()).leave();
         retiring.complete(null);
         verify(mock.node).leave();
@@ -166,14 +166,14 @@ class P2pLifecycleTests {
     @Test
     void workThatNeverEndsHoldsTheShutdownForItsTimeOnly() {
         work = new CompletableFuture<>();
-        given(mock.node.retire()).willReturn(new CompletableFuture<>());
+        given(mock.node.retire(any())).willReturn(new CompletableFuture<>());
         AtomicBoolean called = new AtomicBoolean();
 
         started().stop(() -> called.set(true));
 
         Awaitility.await().atMost(Duration.ofSeconds(30)).untilTrue(called);
         InOrder order = inOrder(mock.node);
-        order.verify(mock.node).retire();
+        order.verify(mock.node).retire(any());
         order.verify(mock.node).leave();
     }
 

@@ -1,0 +1,137 @@
+package io.barrel.p2p.spring.boot.leader;
+
+import io.barrel.p2p.leader.Candidacy;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Lets calls of {@link LeaderOnly} methods wait while nobody leads, and warns of those that are skipped. Any thread. */
+final class ElectionWait {
+
+    private static final Logger logger = LoggerFactory.getLogger(ElectionWait.class);
+
+    /** What a call waits by default beyond {@code claim.arrival-timeout}. A failover takes about six seconds. */
+    private static final Duration MARGIN = Duration.ofSeconds(10);
+
+    /** While nobody leads, a method gets one warning in this time for the same kind of cause. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+
+    private enum Cause {
+        NOT_STARTED,
+        NO_LEADER,
+        STOPPED
+    }
+
+    private record Warning(LeaderOnlyMethod method, Cause cause) {}
+
+    private final Duration defaultWait;
+    private final Set<CompletableFuture<Void>> waiting = ConcurrentHashMap.newKeySet();
+    private final Map<Warning, Long> warnedAt = new ConcurrentHashMap<>();
+    private volatile boolean stopping;
+
+    ElectionWait(Duration arrivalTimeout) {
+        this.defaultWait = arrivalTimeout.plus(MARGIN);
+    }
+
+    /** Returns true when a node leads, or false if the call is to be skipped because none does. */
+    boolean await(LeaderOnlyMethod method, Candidacy candidacy) {
+        Duration given = method.maxWait();
+        Duration bound = given == null ? defaultWait : given;
+        CompletableFuture<Void> decided = candidacy.decided(bound).toCompletableFuture();
+        waiting.add(decided);
+        try {
+            if (!decided.isDone() && given == null && method.repeatsWithin(bound)) {
+                // Its next tick comes soon. Waiting would hold up the other tasks of the scheduler.
+                return false;
+            }
+            if (stopping) {
+                decided.cancel(false);
+            }
+            // The node ends the wait. This bound is for one whose time stands still, as in a test.
+            decided.get(bound.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
+            led(method);
+            return true;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException timeout) {
+                noLeader(method, bound, String.valueOf(timeout.getMessage()));
+            } else if (stopping) {
+                stopped(method, "the application stopped");
+            } else {
+                notStarted(method);
+            }
+        } catch (TimeoutException e) {
+            noLeader(method, bound, "The node does not respond. In a test with virtual time, let time pass first");
+        } catch (CancellationException e) {
+            stopped(method, "the application stopped");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            stopped(method, "its thread was interrupted");
+        } finally {
+            waiting.remove(decided);
+            decided.cancel(false);
+        }
+        return false;
+    }
+
+    /** A node leads, so the next time without a leader gets a warning again. */
+    void led(LeaderOnlyMethod method) {
+        if (!warnedAt.isEmpty()) {
+            warnedAt.remove(new Warning(method, Cause.NO_LEADER));
+        }
+    }
+
+    /** The application starts. */
+    void start() {
+        stopping = false;
+    }
+
+    /** The application stops: calls that wait are skipped. */
+    void stop() {
+        stopping = true;
+        waiting.forEach(decided -> decided.cancel(false));
+    }
+
+    /** Warns of a call that cannot wait: its thread may be the one that has to start the node. */
+    void notStarted(LeaderOnlyMethod method) {
+        warn(
+                method,
+                Cause.NOT_STARTED,
+                "the node does not run. It starts after all beans are created, so call the method from an"
+                        + " ApplicationRunner or on ApplicationReadyEvent, not from a constructor or @PostConstruct");
+    }
+
+    private void noLeader(LeaderOnlyMethod method, Duration bound, String why) {
+        warn(
+                method,
+                Cause.NO_LEADER,
+                "nobody has led for " + bound.toMillis() + " ms or more. " + why
+                        + ". @LeaderOnly(maxWait = ...) lets a call wait longer");
+    }
+
+    private void stopped(LeaderOnlyMethod method, String what) {
+        warn(method, Cause.STOPPED, what + " before the election was decided. It may have run on no node");
+    }
+
+    private void warn(LeaderOnlyMethod method, Cause cause, String why) {
+        long now = System.nanoTime();
+        Warning warning = new Warning(method, cause);
+        Long last = warnedAt.putIfAbsent(warning, now);
+        boolean isNews = last == null || (now - last >= QUIET.toNanos() && warnedAt.replace(warning, last, now));
+        logger.atLevel(isNews ? Level.WARN : Level.DEBUG)
+                .addKeyValue("election", method.election())
+                .log(
+                        "A call of the @LeaderOnly method {} in the election {} was skipped: {}",
+                        method.name(),
+                        method.election(),
+                        why);
+    }
+}
