@@ -84,6 +84,21 @@ class EarlyCallsTests {
                 .withMessageContaining("too late");
     }
 
+    @Test
+    void callThatWaitsForAPartOfItsTimeoutIsMadeWithTheRest() {
+        CompletionStage<Duration> rest = early(service -> true)
+                .call(
+                        "shop",
+                        nothing(),
+                        Duration.ofMillis(50),
+                        Duration.ofHours(2),
+                        (payload, left) -> CompletableFuture.completedStage(left));
+
+        assertThat(rest.toCompletableFuture())
+                .succeedsWithin(TIMEOUT)
+                .matches(left -> left.compareTo(Duration.ofHours(1)) > 0);
+    }
+
     private static EarlyCalls early(Predicate<String> mayBeKnownSoon) {
         return new EarlyCalls(mayBeKnownSoon, System::nanoTime, UnaryOperator.identity());
     }
