@@ -17,6 +17,7 @@ import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.gossip.GossipClient;
 import io.barrel.p2p.gossip.Subscribers;
 import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.lock.Locks;
 import io.barrel.p2p.loop.Ending;
 import io.barrel.p2p.loop.Handling;
 import io.barrel.p2p.map.ReplicatedMaps;
@@ -316,6 +317,11 @@ public final class BarrelP2p implements AutoCloseable {
     /** Elections, for what only one node should do. The same object over restarts; candidacies stay. */
     public LeaderElection leaders() {
         return clients.leaders;
+    }
+
+    /** For {@link InternalApi}. */
+    Locks locks() {
+        return clients.locks;
     }
 
     /** Work that is divided among nodes. The same object over restarts; groups stay. */

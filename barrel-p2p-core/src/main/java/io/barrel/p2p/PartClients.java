@@ -6,6 +6,8 @@ import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.engine.NodeEngine;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.leader.LeaderElectionClient;
+import io.barrel.p2p.lock.LockServices;
+import io.barrel.p2p.lock.Locks;
 import io.barrel.p2p.map.MapsClient;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.messaging.Handlers;
@@ -18,9 +20,11 @@ import io.barrel.p2p.schedule.SchedulesClient;
 import io.barrel.p2p.scope.NameConflicts;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.shard.ShardingClient;
+import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -50,6 +54,7 @@ final class PartClients {
     final RemindersClient reminders;
     final MapsClient maps;
     final EvictionsClient evictions;
+    final Locks locks;
     final NameConflicts conflicts;
 
     /**
@@ -76,12 +81,13 @@ final class PartClients {
         this.maps = new MapsClient(running::get, task -> claims.execute(Callback.MAPS, task), notRunning);
         this.evictions = new EvictionsClient(running::get, messaging, roster, notRunning, clock::millis);
         evictions.answer(handlers);
-        ReminderCopies copies = new ReminderCopies(
-                running::get,
-                () -> membership.views().active().stream()
-                        .map(active -> active.peer().node())
-                        .toList(),
-                messaging);
+        Supplier<List<NodeId>> neighbours = () -> membership.views().active().stream()
+                .map(active -> active.peer().node())
+                .toList();
+        this.locks = new Locks(
+                running::get, new LockServices(scope, leaders, messaging, roster, neighbours, conflicts, notRunning));
+        locks.answer(handlers);
+        ReminderCopies copies = new ReminderCopies(running::get, neighbours, messaging);
         copies.answer(handlers);
         this.reminders = new RemindersClient(running::get, claims, schedules::execute, notRunning, copies::copy);
     }
@@ -103,6 +109,7 @@ final class PartClients {
         reminders.started();
         maps.started();
         evictions.started();
+        locks.started();
     }
 
     /** Takes a notice of any part. On the loop. */
@@ -113,6 +120,7 @@ final class PartClients {
         reminders.heard(notice);
         maps.heard(notice);
         evictions.heard(notice);
+        locks.heard(notice);
     }
 
     /** As {@link BarrelP2p#retire}. */
@@ -181,6 +189,7 @@ final class PartClients {
         leaders.stopped();
         schedules.stopped();
         evictions.stopped();
+        locks.stopped();
     }
 
     /** Registers their meters. */

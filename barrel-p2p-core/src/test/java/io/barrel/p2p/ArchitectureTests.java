@@ -41,6 +41,7 @@ class ArchitectureTests {
             List.of("scope"),
             List.of("roster", "revocation", "service", "claim", "stream"),
             List.of("leader", "shard", "schedule", "map", "cache"),
+            List.of("lock"),
             List.of("node"),
             List.of("transport", "discovery"),
             List.of("transport.quic", "address", "loop", "metrics"),

@@ -4,7 +4,6 @@ import io.barrel.p2p.access.Admissions;
 import io.barrel.p2p.access.NodeAuthenticator;
 import io.barrel.p2p.access.Revoking;
 import io.barrel.p2p.backup.BackupPort;
-import io.barrel.p2p.claim.ClaimPort;
 import io.barrel.p2p.delivery.Publications;
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.event.MemberDown;
@@ -13,6 +12,7 @@ import io.barrel.p2p.gossip.GossipPort;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.links.LinkMigrations;
 import io.barrel.p2p.links.LinkPaths;
+import io.barrel.p2p.lock.LockPort;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.Ending;
 import io.barrel.p2p.loop.Requests;
@@ -73,7 +73,7 @@ public final class NodeEngine
                 MembershipPort<ContactSpec>,
                 MessagingPort,
                 ServicePort,
-                ClaimPort,
+                LockPort,
                 PathPort,
                 StreamPort {
 
@@ -358,6 +358,25 @@ public final class NodeEngine
     @Override
     public boolean isJoining() {
         return overlay.display().state().node() == NodeState.JOINING;
+    }
+
+    @Override
+    public NodeId self() {
+        return parts.self().node();
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return overlay.display().state().node() == NodeState.LEFT;
+    }
+
+    @Override
+    public void onLoop(Runnable task, long delayMillis) {
+        if (delayMillis == 0) {
+            parts.transport().loop().execute(task);
+        } else {
+            parts.transport().loop().schedule(task, delayMillis);
+        }
     }
 
     @Override

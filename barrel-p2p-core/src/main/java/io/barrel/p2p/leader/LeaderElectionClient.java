@@ -133,6 +133,11 @@ public final class LeaderElectionClient implements LeaderElection {
         return Optional.ofNullable(leader(election, claims.group(NAMES.group(election))));
     }
 
+    /** The leader and the candidates of an election, as this node knows them. */
+    public GroupView group(String election) {
+        return claims.group(NAMES.group(election));
+    }
+
     private static @Nullable Leader leader(String election, GroupView group) {
         Fence holder = group.holder(0);
         return holder == null ? null : new Leader(election, holder);

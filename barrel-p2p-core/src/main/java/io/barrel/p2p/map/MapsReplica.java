@@ -17,6 +17,7 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
+import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
@@ -112,6 +113,9 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         if (command instanceof MapChange.Clear clear) {
             return writeTombstone(MapEntryCodec.encode(new MapKey(clear.map(), ByteString.EMPTY)), now);
         }
+        if (command instanceof MapCopy copy) {
+            return copy(copy, now);
+        }
         if (command instanceof SnapshotCommand snapshot) {
             return snapshot.apply(map().replica());
         }
@@ -123,6 +127,17 @@ public final class MapsReplica extends LwwPart implements DurablePart {
                     ports);
         }
         throw new UnhandledCaseException(command);
+    }
+
+    private Answer copy(MapCopy copy, long now) {
+        ReplicaEntry entry = copy.entry();
+        ReplicaEntry before = map().replica().get(entry.key());
+        map().handle(new ReplicaInput.Delta(copy.from(), List.of(entry)), now);
+        ReplicaEntry after = map().replica().get(entry.key());
+        if (entry.equals(after) && !entry.equals(before)) {
+            bundle.accept(new ReplicaOutput.Broadcast(List.of(entry)));
+        }
+        return after != null && after.compareTo(entry) >= 0 ? Answer.DONE : Answer.refused("the entry was not taken");
     }
 
     private Answer importEntry(ReplicaEntry entry, boolean asNew, long now) {

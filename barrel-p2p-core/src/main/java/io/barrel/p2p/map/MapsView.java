@@ -69,6 +69,7 @@ final class MapsView {
 
     List<MapStatus> maps() {
         return maps.entrySet().stream()
+                .filter(map -> !map.getKey().equals(LockMap.NAME))
                 .sorted(Map.Entry.comparingByKey())
                 .map(map -> new MapStatus(
                         map.getKey(),

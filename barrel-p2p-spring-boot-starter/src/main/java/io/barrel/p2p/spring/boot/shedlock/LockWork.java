@@ -3,7 +3,7 @@ package io.barrel.p2p.spring.boot.shedlock;
 import io.barrel.p2p.spring.boot.autoconfigure.WorkUnderWay;
 import java.util.concurrent.CompletionStage;
 
-/** Lets locked tasks end before the node leaves its cluster, which gives up its claims. */
+/** Lets locked tasks end before the node leaves its cluster, so that their locks are released. */
 final class LockWork implements WorkUnderWay {
 
     private final P2pLockProvider provider;

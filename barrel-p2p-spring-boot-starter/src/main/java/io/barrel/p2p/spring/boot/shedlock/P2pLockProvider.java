@@ -1,175 +1,176 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.engine.NodeState;
-import io.barrel.p2p.leader.LeaderElection;
-import io.barrel.p2p.leader.Leadership;
-import io.barrel.p2p.leader.LeadershipLostException;
-import io.barrel.p2p.wire.NodeId;
-import java.time.Duration;
+import io.barrel.p2p.InternalApi;
+import io.barrel.p2p.lock.Lease;
+import io.barrel.p2p.lock.Lease.Result;
+import io.barrel.p2p.lock.Locks;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.LockException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Provides ShedLock's locks without a lock table. The first node that asks for a lock claims its name, by leading the
- * election {@code shedlock:<name>}. From then on it keeps the lock in its own memory. Calls on other nodes return empty
- * at once, even while the lock is free. A claim that was not used for six minutes is given up.
+ * Provides ShedLock's locks without a lock table. Any node gets a free lock. The leader of the election {@code
+ * shedlock:<name>} decides, and the others ask it. Until when a lock is held is replicated and on disk, so a lock outlasts
+ * the node that has it, and a restart of all nodes. {@code lockAtMostFor} and {@code lockAtLeastFor} count from the moment
+ * at which the lock is taken.
  *
- * <p>If no node has claimed the name yet, the call waits until it is known which node gets it. That takes a second or
- * two in a cluster, and some 20 s after the start of a node that finds no other. After 30 s the call returns empty.
- * While the node is stopped or has left its cluster, calls return empty at once.
+ * <p>A call from Spring's scheduler is also refused if the scheduler of another node has run the same tick, even without
+ * {@code lockAtLeastFor}.
  *
- * <p>{@code lockAtMostFor} and {@code lockAtLeastFor} count from the moment at which the lock is taken. Only the node
- * that has the lock knows them: if that node stops or is cut off, the next node that claims the name can lock at once.
- * If the claim is lost while a task runs, the lock cannot be extended, and unlocking it only logs a warning.
+ * <p>A call waits until a leader has decided: about a second for a name that no node has used for six minutes, some
+ * seconds after a crash of the leader, and some 20 s after the start of a node that finds no other. After 30 s it returns
+ * empty. While the node is stopping, is stopped or has left its cluster, calls return empty at once.
  *
- * <p>Locks have the guarantee {@link io.barrel.p2p.leader.Guarantee#BEST_EFFORT}: in a split network, each side may
- * have a holder. Use only one provider for each node, because two would not know each other's locks. Any thread.
+ * <p>Locks have the guarantee {@link io.barrel.p2p.leader.Guarantee#BEST_EFFORT}: in a network partition, each side may
+ * have a holder. Any thread.
  */
 public final class P2pLockProvider implements ExtensibleLockProvider, AutoCloseable {
 
-    /** Longer than five minutes, so that a task that runs every five minutes stays on the same node. */
-    private static final Duration IDLE = Duration.ofMinutes(6);
-
-    /** Longer than a node that finds no other node waits before it leads. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     private static final Logger logger = LoggerFactory.getLogger(P2pLockProvider.class);
 
-    private final LeaderElection elections;
-    private final Supplier<Optional<NodeId>> self;
-    private final LockTime time;
-    private final Claims claims;
+    private final BarrelP2p node;
+
+    /** The locks that are taken or asked for. */
+    private final Set<Lease> leases = ConcurrentHashMap.newKeySet();
+
+    private volatile Supplier<Set<String>> scheduledLocks = Set::of;
+
+    /** Written under the monitor of {@link #leases}, so that no lease is added unseen when it is closed. */
     private volatile boolean open = true;
+
+    private volatile boolean used;
 
     /** Creates the provider of a node, which may be started later. */
     public P2pLockProvider(BarrelP2p node) {
-        this(node, IDLE);
-    }
-
-    /** Creates a provider that gives up claims after that time without use. */
-    P2pLockProvider(BarrelP2p node, Duration idle) {
-        this(
-                node.leaders(),
-                () -> node.node()
-                        .filter(info -> info.state() != NodeState.LEFT)
-                        .map(info -> info.self().node()),
-                LockTime.SYSTEM,
-                idle);
+        this.node = node;
     }
 
     /**
-     * Creates a provider for any implementation of elections.
+     * Takes a lock if it is free. Before the first start of the node, it waits up to 30 s for that.
      *
-     * @param self the name of this node; empty while it does not take part in its cluster
-     * @param idle the time without use after which a claim is given up
-     */
-    P2pLockProvider(LeaderElection elections, Supplier<Optional<NodeId>> self, LockTime time, Duration idle) {
-        this.elections = elections;
-        this.self = self;
-        this.time = time;
-        this.claims = new Claims(elections, time, idle);
-    }
-
-    /**
-     * Takes a lock, if it is free and no other node has claimed its name.
-     *
-     * @return the lock; empty if it cannot be taken, so that the task is skipped
-     * @throws IllegalArgumentException if the name has more than 151 bytes or a control character
-     * @throws net.javacrumbs.shedlock.support.LockException if 1,000 other locks are taken on this node
+     * @return the lock; empty if it cannot be taken or the thread is interrupted, so that the task is skipped
+     * @throws LockException if the node does not start in time, or cannot because this thread is creating a bean; if 1,000
+     *     other locks are taken on this node; or if the cluster has no room for the lock
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         String name = configuration.getName();
-        if (!open || (!claims.has(name) && isRefusedHere(name))) {
+        Caller caller = Caller.current();
+        Lease lease = null;
+        try {
+            if (open) {
+                awaitStart(name, caller);
+                lease = ask(configuration, task(name, caller));
+            }
+            return lease == null ? Optional.empty() : held(lease.granted().get(), lease, configuration);
+        } catch (InterruptedException e) {
+            takeBack(lease);
+            Thread.currentThread().interrupt();
             return Optional.empty();
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new LockException("Cannot lock " + name + ": " + cause.getMessage(), cause);
         }
-        ClaimedLock claimed = claims.enter(name);
+    }
+
+    private void awaitStart(String name, Caller caller) throws InterruptedException, ExecutionException {
+        CompletableFuture<Void> started = InternalApi.locks(node).whenStarted().toCompletableFuture();
+        if (started.isDone()) {
+            return;
+        }
+        if (caller.isStarting()) {
+            throw new LockException("Cannot lock " + name + " while beans are created: the node starts after that. Take"
+                    + " the lock in an ApplicationRunner or in a listener of ApplicationReadyEvent");
+        }
         try {
-            return awaitLeadership(name, claimed).flatMap(leadership -> take(claimed, leadership, configuration));
-        } finally {
-            claims.leave(name, claimed);
+            started.get(Locks.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new LockException(
+                    "Cannot lock " + name + ": the node has not started within " + Locks.PATIENCE.toSeconds()
+                            + " s. Take"
+                            + " the lock in an ApplicationRunner, or without Spring after BarrelP2p.start()",
+                    e);
         }
     }
 
-    /** Whether another node has claimed a name, or this node does not take part in its cluster. */
-    private boolean isRefusedHere(String name) {
-        Optional<NodeId> here = self.get();
-        return here.isEmpty()
-                || elections
-                        .leader(Claims.PREFIX + name)
-                        .filter(leader -> !leader.node().equals(here.get()))
-                        .isPresent();
+    private @Nullable String task(String name, Caller caller) {
+        String task = caller.scheduledTask();
+        return task == null && caller.isAsync() && scheduledLocks.get().contains(name) ? Caller.ANY_TASK : task;
     }
 
-    /** Polls, because an election tells a candidate when it becomes leader, but not when another node does. */
-    private Optional<Leadership> awaitLeadership(String name, ClaimedLock claimed) {
-        long start = time.nanos();
-        while (open && !claimed.isTaken(time.nanos())) {
-            Optional<Leadership> leadership = claimed.leadership();
-            if (leadership.isPresent()) {
-                return leadership;
+    /** Null if no more locks are allowed. */
+    @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
+    private @Nullable Lease ask(LockConfiguration of, @Nullable String task) {
+        synchronized (leases) {
+            if (!open) {
+                return null;
             }
-            if (isRefusedHere(name)) {
-                break;
-            }
-            if (time.nanos() - start >= PATIENCE.toNanos()) {
-                logger.atWarn()
-                        .addKeyValue("lockName", name)
-                        .log("Nobody leads the election of lock {}, so its task is skipped", name);
-                break;
-            }
-            if (!time.pause()) {
-                break;
-            }
+            used = true;
+            Lease lease =
+                    InternalApi.locks(node).acquire(of.getName(), of.getLockAtMostFor(), of.getLockAtLeastFor(), task);
+            leases.add(lease);
+            lease.ended().thenRun(() -> leases.remove(lease));
+            return lease;
         }
-        return Optional.empty();
     }
 
-    private Optional<SimpleLock> take(ClaimedLock claimed, Leadership leadership, LockConfiguration configuration) {
-        long now = time.nanos();
-        HeldLock lock = new HeldLock(this, claimed, leadership, configuration, now);
-        return claimed.take(lock, configuration.getLockAtMostFor(), now) ? Optional.of(lock) : Optional.empty();
-    }
-
-    void unlock(HeldLock lock) {
-        if (lock.claimed().release(lock, lock.atLeastUntil(), time.nanos())) {
-            warnIfLost(lock);
+    private static void takeBack(@Nullable Lease lease) {
+        if (lease != null) {
+            lease.takeBack();
         }
-        claims.review(lock.name());
     }
 
-    private static void warnIfLost(HeldLock lock) {
-        try {
-            lock.leadership().requireHeld();
-        } catch (LeadershipLostException e) {
-            String reason = e.reason().word();
+    private static Optional<SimpleLock> held(Result result, Lease lease, LockConfiguration configuration) {
+        if (result == Result.UNDECIDED) {
+            String name = configuration.getName();
             logger.atWarn()
-                    .addKeyValue("lockName", lock.name())
-                    .addKeyValue("reason", reason)
-                    .log(
-                            "Lock {} was lost while its task ran, and another node may have run it too: {}",
-                            lock.name(),
-                            reason);
+                    .addKeyValue("lockName", name)
+                    .log("No node has decided on lock {} in time, so it is not taken or extended", name);
+        }
+        return result == Result.DONE ? Optional.of(new HeldLock(lease, configuration)) : Optional.empty();
+    }
+
+    /** Waits even if the thread is interrupted: the task would go on without knowing whether it has the lock. */
+    static Optional<SimpleLock> extend(Lease lease, LockConfiguration configuration) {
+        Result result = lease.extend(configuration.getLockAtMostFor(), configuration.getLockAtLeastFor())
+                .join();
+        return held(result, lease, configuration);
+    }
+
+    /** Waits even if the thread is interrupted, for a few seconds at most: tasks are interrupted when they are to stop. */
+    static void unlock(Lease lease, String name) {
+        Result result = lease.release().join();
+        if (result == Result.REFUSED) {
+            logger.atWarn()
+                    .addKeyValue("lockName", name)
+                    .log("Lock {} was lost while its task ran, and another node may have run it too", name);
+        } else if (result == Result.UNDECIDED) {
+            logger.atWarn()
+                    .addKeyValue("lockName", name)
+                    .log("Lock {} could not be released, and is kept until lockAtMostFor is over", name);
         }
     }
 
-    Optional<SimpleLock> extend(HeldLock lock, LockConfiguration configuration) {
-        if (!lock.leadership().isHeld()) {
-            return Optional.empty();
-        }
-        long now = time.nanos();
-        HeldLock extended = new HeldLock(this, lock.claimed(), lock.leadership(), configuration, now);
-        return lock.claimed().extend(lock, extended, configuration.getLockAtMostFor(), now)
-                ? Optional.of(extended)
-                : Optional.empty();
+    /** Sets how to find the names of the locks of scheduled methods. They are looked for once, when they are needed. */
+    void scheduledLocks(Supplier<Set<String>> names) {
+        scheduledLocks = SingletonSupplier.of(names)::obtain;
     }
 
     /** Allows locks again after {@link #finish}. */
@@ -177,28 +178,34 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         open = true;
     }
 
-    /** Allows no more locks. Completes when those that are taken are released. */
+    /** Allows no more locks. Completes when those that are taken are released, or have ended. */
     CompletionStage<Void> finish() {
-        open = false;
-        if (!claims.isAnyBusy()) {
+        List<Lease> underWay = shut();
+        if (underWay.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }
-        // Not on a shared pool, which others may need in the meantime.
-        return CompletableFuture.runAsync(
-                this::awaitLocks, waiting -> new Thread(waiting, "barrel-p2p-shedlock").start());
+        // Leases end on the loop of the node, which must not run the rest of the shutdown.
+        return CompletableFuture.allOf(underWay.stream()
+                        .map(lease -> lease.ended().toCompletableFuture())
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenRunAsync(() -> {}, rest -> new Thread(rest, "barrel-p2p-shedlock").start());
     }
 
-    private void awaitLocks() {
-        boolean waits = true;
-        while (waits && !open && claims.isAnyBusy()) {
-            waits = time.pause();
+    private List<Lease> shut() {
+        synchronized (leases) {
+            open = false;
+            List<Lease> underWay = List.copyOf(leases);
+            underWay.forEach(Lease::withdraw);
+            return underWay;
         }
     }
 
-    /** Gives up all claims and allows no more locks. Locks that are taken can still be unlocked. */
+    /** Leaves the elections of free locks and allows no more locks. Locks that are taken can still be unlocked. */
     @Override
     public void close() {
-        open = false;
-        claims.close();
+        shut();
+        if (used) {
+            InternalApi.locks(node).retire();
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
 import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,7 +29,8 @@ public final class P2pShedLockAutoConfiguration {
     /** Also created for a provider that the application has defined as a bean, such as one that it wraps. */
     @Bean
     @ConditionalOnSingleCandidate(P2pLockProvider.class)
-    LockWork p2pLockWork(P2pLockProvider provider) {
+    LockWork p2pLockWork(P2pLockProvider provider, ConfigurableListableBeanFactory beans) {
+        provider.scheduledLocks(() -> ScheduledLocks.of(beans));
         return new LockWork(provider);
     }
 }

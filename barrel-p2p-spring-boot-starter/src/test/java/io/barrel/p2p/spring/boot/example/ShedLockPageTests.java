@@ -33,7 +33,7 @@ class ShedLockPageTests {
     }
 
     @Test
-    void taskRunsOnTheNodeThatClaimedItsLockUntilThatIsGone(@TempDir Path directory, CapturedOutput output) {
+    void taskRunsWithoutATableAlsoAfterItsFirstNodeHasStopped(@TempDir Path directory, CapturedOutput output) {
         try (NodeApplication other = start(directory.resolve("other"), "reminders.cron=-")) {
             Reminders task = other.context.getBean(Reminders.class);
             try (NodeApplication running = start(

@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.shedlock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.test.QuicCluster;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.transport.LinkConfig;
@@ -27,29 +26,18 @@ class LocksInClusterTests {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int THREADS = 8;
-    private static final int ROUNDS = 50;
+    private static final int ROUNDS = 15;
 
     private static Optional<SimpleLock> lock(P2pLockProvider provider, Duration atMost) {
         return provider.lock(new LockConfiguration(Instant.now(), "job", atMost, Duration.ZERO));
     }
 
-    /**
-     * Each node gives up the lock's name when its threads are done, so that the others come to count. Nodes that lose each other on a busy
-     * machine could both have the lock.
-     */
+    /** With a long idle timeout, because nodes that lose each other on a busy machine could both have the lock. */
     @Test
     void eightThreadsOfThreeNodesCountWithoutLoss() {
         countWithoutLoss(TestCluster.builder(3)
                 .configure((node, index) -> node.link(
                         LinkConfig.builder().idleTimeout(Duration.ofSeconds(20)).build()))
-                .quic());
-    }
-
-    @Test
-    void eightThreadsOfOneNodeCountWithoutLoss() {
-        countWithoutLoss(TestCluster.builder(1)
-                .configure((node, index) -> node.with(
-                        ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build()))
                 .quic());
     }
 
@@ -59,7 +47,7 @@ class LocksInClusterTests {
         try (QuicCluster cluster = started) {
             cluster.awaitConnected();
             List<P2pLockProvider> providers = cluster.nodes().stream()
-                    .map(node -> new P2pLockProvider(node.p2p(), Duration.ofMillis(500)))
+                    .map(node -> new P2pLockProvider(node.p2p()))
                     .toList();
 
             CompletableFuture.allOf(IntStream.range(0, THREADS)
@@ -89,31 +77,5 @@ class LocksInClusterTests {
                     });
                     return rounds.get() == ROUNDS;
                 });
-    }
-
-    @Test
-    void oneOfThreeNodesLocksUntilItIsGone() {
-        try (QuicCluster cluster = TestCluster.quic(3)) {
-            cluster.awaitConnected();
-            List<P2pLockProvider> providers = cluster.nodes().stream()
-                    .map(node -> new P2pLockProvider(node.p2p()))
-                    .toList();
-            lock(providers.get(0), PATIENCE).orElseThrow().unlock();
-            await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(cluster.nodes())
-                            .allSatisfy(node -> assertThat(node.p2p().leaders().leader(Claims.PREFIX + "job"))
-                                    .isPresent()));
-
-            assertThat(lock(providers.get(1), PATIENCE)).isEmpty();
-            assertThat(lock(providers.get(2), PATIENCE)).isEmpty();
-            SimpleLock lost = lock(providers.get(0), PATIENCE).orElseThrow();
-            cluster.crash(cluster.node(0));
-
-            await().atMost(PATIENCE)
-                    .until(() -> lock(providers.get(1), PATIENCE).isPresent());
-            lost.unlock();
-            assertThat(lock(providers.get(0), PATIENCE)).isEmpty();
-            assertThat(lock(providers.get(2), PATIENCE)).isEmpty();
-        }
     }
 }

@@ -1,337 +1,267 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
+import static io.barrel.p2p.spring.boot.shedlock.LockCluster.JOB;
+import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
-import io.barrel.p2p.claim.LossReason;
-import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.InternalApi;
+import io.barrel.p2p.lock.Lease;
+import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.test.TestNode;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockAssert;
-import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockExtender;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.KeepAliveLockProvider;
 import net.javacrumbs.shedlock.support.LockException;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.ArgumentCaptor;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** Locks of two nodes over elections that a test decides, at a time that it makes pass. */
-@ExtendWith(OutputCaptureExtension.class)
+/** What ShedLock asks of a provider, checked from another node than the one that holds the lock. */
 class P2pLockProviderTests {
 
-    private static final Duration IDLE = Duration.ofMinutes(6);
-    private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final NodeId A = NodeId.of("a@test");
-    private static final NodeId B = NodeId.of("b@test");
+    @AutoClose
+    private final LockCluster cluster = new LockCluster(3);
 
-    private final FakeTime time = new FakeTime();
-    private final FakeElections elections = new FakeElections(time);
-    private Optional<NodeId> self = Optional.of(A);
+    private final TestNode a = cluster.node(0);
+    private final TestNode b = cluster.node(1);
+    private final TestNode c = cluster.node(2);
 
-    private final P2pLockProvider a = new P2pLockProvider(elections.of(A), () -> self, time, IDLE);
-    private final P2pLockProvider b = new P2pLockProvider(elections.of(B), () -> Optional.of(B), time, IDLE);
-
-    private static Optional<SimpleLock> lock(P2pLockProvider provider, String name) {
-        return lock(provider, name, MINUTE, Duration.ZERO);
-    }
-
-    private static Optional<SimpleLock> lock(P2pLockProvider provider, String name, Duration atMost, Duration atLeast) {
-        return provider.lock(new LockConfiguration(Instant.now(), name, atMost, atLeast));
-    }
-
-    /** Keeps claims for longer than it takes to make a thousand. */
-    private P2pLockProvider patient() {
-        return new P2pLockProvider(elections.of(A), () -> self, time, Duration.ofDays(1));
-    }
-
-    private Duration since(long start) {
-        return Duration.ofNanos(time.nanos() - start);
+    @Test
+    void anyNodeGetsTheLockRightAfterItsRelease() {
+        for (int round = 0; round < 12; round++) {
+            TestNode holder = cluster.node(round % 3);
+            SimpleLock lock = cluster.take(holder);
+            cluster.nodes.nodes().forEach(cluster::assertLocked);
+            lock.unlock();
+        }
+        cluster.assertFree(c);
     }
 
     @Test
-    void firstCallWaitsUntilItsNodeLeadsAndLaterOnesDoNot() {
-        long start = time.nanos();
-        lock(a, "job").orElseThrow().unlock();
-        assertThat(since(start)).isEqualTo(FakeElections.SETTLE);
+    void namesAreIndependent() {
+        cluster.take(a);
 
-        lock(a, "job").orElseThrow().unlock();
-        assertThat(since(start)).isEqualTo(FakeElections.SETTLE);
-        assertThat(elections.names()).containsExactly("shedlock:job");
-    }
-
-    @Test
-    void otherNodesAreRefusedAtOnceAlsoWhileTheLockIsFree() {
-        lock(a, "job").orElseThrow().unlock();
-        long start = time.nanos();
-
-        assertThat(lock(b, "job")).isEmpty();
-        assertThat(since(start)).isZero();
-        assertThat(lock(b, "other")).isPresent();
-    }
-
-    /** Else it would take over where it was refused for this run, and the next call of either node might find the other one. */
-    @Test
-    void nodeThatLosesTheClaimIsNoCandidateAnyMore() {
-        time.meanwhile(() -> assertThat(lock(b, "job")).isEmpty());
-        assertThat(lock(a, "job")).isPresent();
-
-        a.close();
-
-        assertThat(elections.names()).isEmpty();
-    }
-
-    @Test
-    void takenLockIsRefusedUntilItIsUnlocked() {
-        SimpleLock lock = lock(a, "job").orElseThrow();
-        assertThat(lock(a, "job")).isEmpty();
-
-        lock.unlock();
-
-        assertThat(lock(a, "job")).isPresent();
-        assertThatIllegalStateException().isThrownBy(lock::unlock);
+        assertThat(cluster.lock(b, "other", LONG, ZERO)).isPresent();
+        assertThat(cluster.lock(a, "other", LONG, ZERO)).isEmpty();
     }
 
     @Test
     void lockEndsByItselfAndItsHolderCannotFreeTheNextOne() {
-        SimpleLock late = lock(a, "job").orElseThrow();
-        time.pass(MINUTE.minusNanos(1));
-        assertThat(lock(a, "job")).isEmpty();
-        time.pass(Duration.ofNanos(1));
-        assertThat(lock(a, "job")).isPresent();
+        cluster.decider(0);
+        SimpleLock ended = cluster.take(b, ofMillis(50), ZERO);
+        cluster.advance(ofMillis(100));
+        cluster.take(c);
 
-        late.unlock();
+        ended.unlock();
 
-        assertThat(lock(a, "job")).isEmpty();
+        cluster.assertLocked(a);
     }
 
     @Test
-    void unlockedLockIsKeptForAtLeastItsTime() {
-        lock(a, "job", MINUTE, Duration.ofSeconds(10)).orElseThrow().unlock();
-        time.pass(Duration.ofSeconds(9));
-        assertThat(lock(a, "job")).isEmpty();
+    void releasedLockIsKeptForAtLeastItsTime() {
+        cluster.decider(0);
+        cluster.take(b, ofSeconds(4), ofSeconds(2)).unlock();
+        Duration released = cluster.nodes.now();
 
-        time.pass(Duration.ofSeconds(1));
-
-        assertThat(lock(a, "job")).isPresent();
+        cluster.advanceTo(released, ofMillis(1_700));
+        cluster.assertLocked(c);
+        cluster.assertLocked(b);
+        cluster.advanceTo(released, ofMillis(2_100));
+        cluster.assertFree(c);
     }
 
     @Test
     void lockMayLastForEver() {
-        assertThat(lock(a, "job", Duration.ofDays(365_000), Duration.ZERO)).isPresent();
-        time.pass(Duration.ofDays(10_000));
+        Duration forEver = ChronoUnit.FOREVER.getDuration();
+        SimpleLock lock = cluster.take(a, forEver, ZERO);
+        cluster.assertLocked(b);
 
-        assertThat(lock(a, "job")).isEmpty();
-    }
-
-    @Test
-    void extendedLockAnswersOnlyThroughItsNewHandle() {
-        SimpleLock first = lock(a, "job").orElseThrow();
-        time.pass(Duration.ofSeconds(59));
-        SimpleLock second = first.extend(MINUTE, Duration.ZERO).orElseThrow();
-        time.pass(Duration.ofSeconds(59));
-
-        assertThat(lock(a, "job")).isEmpty();
-        assertThatIllegalStateException().isThrownBy(first::unlock);
-        assertThatIllegalStateException().isThrownBy(() -> first.extend(MINUTE, Duration.ZERO));
-        second.unlock();
-        assertThat(lock(a, "job")).isPresent();
-    }
-
-    @Test
-    void taskCanExtendItsLock() {
-        LockConfiguration configuration = new LockConfiguration(Instant.now(), "job", MINUTE, Duration.ZERO);
-        AtomicBoolean ran = new AtomicBoolean();
-
-        new DefaultLockingTaskExecutor(a)
-                .executeWithLock(
-                        (Runnable) () -> {
-                            LockAssert.assertLocked();
-                            time.pass(Duration.ofSeconds(59));
-                            LockExtender.extendActiveLock(MINUTE, Duration.ZERO);
-                            time.pass(Duration.ofSeconds(59));
-                            ran.set(lock(a, "job").isEmpty());
-                        },
-                        configuration);
-
-        assertThat(ran).isTrue();
-        assertThat(lock(a, "job")).isPresent();
-    }
-
-    @Test
-    void lockCanBeKeptAlive() {
-        ScheduledExecutorService scheduler = mock(RETURNS_MOCKS);
-        ArgumentCaptor<Runnable> extension = ArgumentCaptor.captor();
-        SimpleLock lock = new KeepAliveLockProvider(a, scheduler)
-                .lock(new LockConfiguration(Instant.now(), "job", MINUTE, Duration.ZERO))
-                .orElseThrow();
-        verify(scheduler).scheduleAtFixedRate(extension.capture(), anyLong(), anyLong(), any());
-
-        time.pass(Duration.ofSeconds(59));
-        extension.getValue().run();
-        time.pass(Duration.ofSeconds(59));
-
-        assertThat(lock(a, "job")).isEmpty();
         lock.unlock();
-        assertThat(lock(a, "job")).isPresent();
+
+        cluster.assertFree(b);
+    }
+
+    @Test
+    void lockCanBeExtendedAgainAndAgain() {
+        cluster.decider(0);
+        SimpleLock lock = cluster.take(b, ofSeconds(2), ZERO);
+        for (int i = 0; i < 3; i++) {
+            lock = lock.extend(ofSeconds(10), ZERO).orElseThrow();
+            cluster.advance(ofSeconds(8));
+            cluster.assertLocked(c);
+        }
+
+        lock.unlock();
+
+        cluster.assertFree(c);
+    }
+
+    @Test
+    void extensionSetsTheMinimumDurationAndReplacesTheHandle() {
+        SimpleLock first = cluster.take(a, ofSeconds(10), ZERO);
+        SimpleLock second = first.extend(ofSeconds(10), ofSeconds(9)).orElseThrow();
+
+        assertThatIllegalStateException().isThrownBy(first::unlock);
+        assertThatIllegalStateException().isThrownBy(() -> first.extend(LONG, ZERO));
+        second.unlock();
+        assertThatIllegalStateException().isThrownBy(() -> second.extend(LONG, ZERO));
+        cluster.assertLocked(b);
+        cluster.advance(ofSeconds(9));
+        cluster.assertFree(b);
     }
 
     @Test
     void endedLockCannotBeExtended() {
-        SimpleLock lock = lock(a, "job").orElseThrow();
-        time.pass(MINUTE);
+        cluster.decider(0);
+        SimpleLock lock = cluster.take(b, ofMillis(2), ZERO);
+        cluster.advance(ofMillis(4));
 
-        assertThat(lock.extend(MINUTE, Duration.ZERO)).isEmpty();
-        assertThat(lock(a, "job")).isPresent();
+        assertThat(lock.extend(LONG, ZERO)).isEmpty();
+        cluster.assertFree(c);
     }
 
     @Test
-    void nodeThatTakesNoPartIsRefusedAtOnceAndClaimsNothing() {
-        self = Optional.empty();
-        long start = time.nanos();
+    void taskCanAssertAndExtendItsLock() {
+        new DefaultLockingTaskExecutor(cluster.provider(a))
+                .executeWithLock(
+                        (Runnable) () -> {
+                            LockAssert.assertLocked();
+                            LockExtender.extendActiveLock(LONG, ZERO);
+                            cluster.advance(ofSeconds(5));
+                            cluster.assertLocked(b);
+                        },
+                        LockCluster.configuration(JOB, ofSeconds(1), ZERO));
 
-        assertThat(lock(a, "job")).isEmpty();
-        assertThat(since(start)).isZero();
-        assertThat(elections.names()).isEmpty();
+        cluster.assertFree(b);
     }
 
     @Test
-    void taskIsSkippedIfNobodyIsFoundToLead(CapturedOutput output) {
-        elections.decide(false);
-        long start = time.nanos();
+    void lockCanBeKeptAlive() {
+        ScheduledExecutorService timer = mock(RETURNS_MOCKS);
+        SimpleLock lock = new KeepAliveLockProvider(cluster.provider(a), timer)
+                .lock(LockCluster.configuration(JOB, ofSeconds(30), ZERO))
+                .orElseThrow();
+        ArgumentCaptor<Runnable> extension = ArgumentCaptor.captor();
+        var unused = verify(timer).scheduleAtFixedRate(extension.capture(), anyLong(), anyLong(), any());
 
-        assertThat(lock(a, "job")).isEmpty();
-        assertThat(since(start)).isEqualTo(Duration.ofSeconds(30));
-        assertThat(elections.names()).isEmpty();
-        assertThat(output).contains("Nobody leads the election of lock job, so its task is skipped");
+        cluster.advance(ofSeconds(20));
+        extension.getValue().run();
+        cluster.advance(ofSeconds(20));
+
+        cluster.assertLocked(b);
+        lock.unlock();
+        cluster.assertFree(b);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ä", "\n", "\ud800"})
+    void nameMayBeLongAndHaveAnyCharacters(String character) {
+        String name = character.repeat(255);
+
+        assertThat(cluster.lock(a, name + 1, LONG, ZERO)).isPresent();
+        assertThat(cluster.lock(b, name + 1, LONG, ZERO)).isEmpty();
+        assertThat(cluster.lock(b, name + 2, LONG, ZERO)).isPresent();
     }
 
     @Test
-    void lockWhoseClaimIsLostCanBeUnlockedButNotExtended(CapturedOutput output) {
-        SimpleLock unlocked = lock(a, "unlocked").orElseThrow();
-        SimpleLock extended = lock(a, "extended").orElseThrow();
-        elections.lose("shedlock:unlocked", LossReason.PAUSED);
-        elections.lose("shedlock:extended", LossReason.PAUSED);
+    void recordsAndElectionsGoAwayAndAreNoMapOfTheApplication() {
+        cluster.take(a, LONG, ofMinutes(1)).unlock();
+        cluster.advance(ofSeconds(1));
+        var records = b.p2p().maps().map("barrel_p2p:locks", MapFormat.TEXT, MapFormat.TEXT);
+        assertThat(records.size()).isOne();
+        assertThat(b.p2p().maps().maps()).isEmpty();
 
-        unlocked.unlock();
+        cluster.advance(ofMinutes(8));
 
-        assertThat(output)
-                .contains("Lock unlocked was lost while its task ran, and another node may have run it too: paused");
-        assertThat(extended.extend(MINUTE, Duration.ZERO)).isEmpty();
-    }
-
-    /** The task goes on: that the node was cut off for a moment does not let a second one run beside it. */
-    @Test
-    void lockIsTakenAlsoInALaterLeadershipOfItsNode() {
-        SimpleLock lock = lock(a, "job").orElseThrow();
-        elections.lose("shedlock:job", LossReason.PAUSED);
-        time.pass(FakeElections.SETTLE);
-
-        assertThat(lock(a, "job")).isEmpty();
-        assertThat(lock.extend(MINUTE, Duration.ZERO)).isEmpty();
-        assertThat(lock(b, "job")).isEmpty();
+        assertThat(records.size()).isZero();
+        assertThat(b.p2p().leaders().elections()).isEmpty();
     }
 
     @Test
-    void claimThatIsNotUsedIsGivenUpToOtherNodes() {
-        lock(a, "job").orElseThrow().unlock();
-        time.pass(IDLE.minusSeconds(1));
-        // Before the other node has claims, and awaits a time of its own.
-        await().until(time::isAwaited);
-        assertThat(lock(b, "job")).isEmpty();
+    void nodeWithTooManyTakenLocksSaysSoUntilOneIsFree() {
+        cluster.nodes.remove(b);
+        cluster.nodes.remove(c);
+        List<Lease> taken = IntStream.range(0, 1_000)
+                .mapToObj(i -> InternalApi.locks(a.p2p()).acquire("lock-" + i, LONG, ZERO, null))
+                .toList();
+        assertThat(taken).allMatch(lease -> lease.granted().join() == Lease.Result.DONE);
 
-        time.pass(MINUTE);
-
-        await().untilAsserted(() -> assertThat(elections.names()).isEmpty());
-        assertThat(lock(b, "job")).isPresent();
+        assertThatThrownBy(() -> cluster.lock(a))
+                .isInstanceOf(LockException.class)
+                .hasMessage("Cannot lock job: 1000 other locks are taken on this node");
+        assertThat(taken.get(7).release().join()).isEqualTo(Lease.Result.DONE);
+        cluster.assertFree(a);
     }
 
     @Test
-    void claimIsKeptWhileItsLockIsTaken() {
-        assertThat(lock(a, "task", IDLE.multipliedBy(3), Duration.ZERO)).isPresent();
-        lock(a, "kept", IDLE.multipliedBy(3), IDLE.multipliedBy(3))
-                .orElseThrow()
-                .unlock();
-        lock(a, "free").orElseThrow().unlock();
+    void requestThatIsTakenBackLeavesNoLockBehind() {
+        cluster.decider(0);
+        cluster.assertFree(b);
+        Lease lease = InternalApi.locks(b.p2p()).acquire(JOB, LONG, LONG, null);
 
-        time.pass(IDLE.multipliedBy(2));
+        lease.takeBack();
 
-        await().untilAsserted(() -> assertThat(elections.names()).containsExactly("shedlock:kept", "shedlock:task"));
+        cluster.advance(ofSeconds(1));
+        cluster.assertFree(c);
     }
 
     @Test
-    void nodeGivesUpItsOldestClaimForOneTooMany() {
-        P2pLockProvider a = patient();
-        assertThat(lock(a, "taken", Duration.ofDays(1), Duration.ZERO)).isPresent();
-        lock(a, "oldest").orElseThrow().unlock();
-        for (int i = 2; i < Claims.MAX_NAMES; i++) {
-            lock(a, "job" + i).orElseThrow().unlock();
-        }
-        assertThat(elections.names()).hasSize(Claims.MAX_NAMES).contains("shedlock:oldest");
+    void stoppingNodeWaitsForItsTaskWhileOthersGetItsFreeLocks() {
+        cluster.decider(0);
+        SimpleLock running = cluster.lock(a, "import", LONG, ZERO).orElseThrow();
 
-        assertThat(lock(a, "one too many")).isPresent();
+        CompletableFuture<Void> finished = cluster.provider(a).finish().toCompletableFuture();
 
-        assertThat(elections.names())
-                .hasSize(Claims.MAX_NAMES)
-                .contains("shedlock:taken", "shedlock:one too many")
-                .doesNotContain("shedlock:oldest");
+        cluster.assertLocked(a);
+        cluster.assertFree(b);
+        assertThat(finished).isNotDone();
+        running.unlock();
+        assertThat(finished).succeedsWithin(ofSeconds(30));
+        cluster.provider(a).open();
+        cluster.assertFree(a);
     }
 
     @Test
-    void nodeWithTooManyTakenLocksSaysSo() {
-        P2pLockProvider a = patient();
-        for (int i = 0; i < Claims.MAX_NAMES; i++) {
-            assertThat(lock(a, "job" + i, Duration.ofDays(1), Duration.ZERO)).isPresent();
-        }
+    void stoppedNodeAndNodeThatHasLeftAreRefusedAtOnce() {
+        cluster.nodes.stop(a);
+        cluster.nodes.await(b.p2p().leave().toCompletableFuture()::isDone, LONG);
+        Duration before = cluster.nodes.now();
 
-        assertThatExceptionOfType(LockException.class)
-                .isThrownBy(() -> lock(a, "one too many"))
-                .withMessage("Cannot lock one too many: 1000 other locks are taken on this node");
+        cluster.assertLocked(a);
+        cluster.assertLocked(b);
+
+        assertThat(cluster.nodes.now()).isEqualTo(before);
     }
 
     @Test
-    void stoppingWaitsForTasksAndRefusesNewOnes() {
-        SimpleLock lock = lock(a, "job").orElseThrow();
-        LockWork work = new LockWork(a);
-        time.meanwhile(() -> {
-            assertThat(lock(a, "other")).isEmpty();
-            lock.unlock();
-        });
+    void closedProviderLeavesItsElections() {
+        cluster.decider(0);
 
-        assertThat(work.finish()).succeedsWithin(MINUTE);
+        cluster.provider(a).close();
 
-        assertThat(lock(a, "job")).isEmpty();
-        work.begin();
-        assertThat(lock(a, "job")).isPresent();
-    }
-
-    @Test
-    void closedProviderGivesUpItsClaims() {
-        List<SimpleLock> locks = new ArrayList<>();
-        locks.add(lock(a, "job").orElseThrow());
-        locks.add(lock(a, "other").orElseThrow());
-
-        a.close();
-
-        assertThat(elections.names()).isEmpty();
-        assertThat(lock(a, "job")).isEmpty();
-        assertThat(locks).allSatisfy(SimpleLock::unlock);
-        assertThat(lock(b, "job")).isPresent();
+        cluster.assertLocked(a);
+        cluster.advance(ofSeconds(15));
+        assertThat(b.p2p().leaders().elections()).isEmpty();
     }
 }

@@ -2,19 +2,11 @@ package io.barrel.p2p.spring.boot.shedlock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.verify;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
-import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -35,34 +27,6 @@ class P2pShedLockAutoConfigurationTests {
             assertThat(context).hasSingleBean(LockProvider.class).hasSingleBean(P2pLockProvider.class);
             assertThat(context).hasSingleBean(LockWork.class);
         });
-    }
-
-    @Test
-    void nodeLeavesWhenTheTasksHaveEnded() {
-        FakeTime time = new FakeTime();
-        runner.withBean(
-                        P2pLockProvider.class,
-                        () -> new P2pLockProvider(
-                                new FakeElections(time).of(MockNode.SELF),
-                                () -> Optional.of(MockNode.SELF),
-                                time,
-                                Duration.ofMinutes(6)))
-                .run(context -> {
-                    SimpleLock lock = context.getBean(LockProvider.class)
-                            .lock(new LockConfiguration(Instant.now(), "job", Duration.ofMinutes(1), Duration.ZERO))
-                            .orElseThrow();
-                    AtomicBoolean ended = new AtomicBoolean();
-                    time.meanwhile(() -> {
-                        verify(mock.node, never()).leave();
-                        lock.unlock();
-                        ended.set(true);
-                    });
-
-                    context.close();
-
-                    assertThat(ended).isTrue();
-                    verify(mock.node).leave();
-                });
     }
 
     @Test

@@ -1,0 +1,56 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A request of this node that is repeated until a leader has decided. On the loop. */
+final class Call {
+
+    final Kind kind;
+    final Lease lease;
+    final long atMostMillis;
+    final long atLeastMillis;
+    final @Nullable Tick tick;
+    final long giveUpAt;
+    final Consumer<Lease.Result> result;
+
+    /** The node whose reply is awaited; null between attempts. */
+    @Nullable
+    NodeId asked;
+
+    /** Counts the attempts, so that a reply to an earlier one is recognized. */
+    int attempt;
+
+    /** Whether an earlier attempt may have been carried out. */
+    boolean inDoubt;
+
+    boolean withdrawn;
+
+    Call(
+            Kind kind,
+            Lease lease,
+            long atMostMillis,
+            long atLeastMillis,
+            @Nullable Tick tick,
+            long giveUpAt,
+            Consumer<Lease.Result> result) {
+        this.kind = kind;
+        this.lease = lease;
+        this.atMostMillis = atMostMillis;
+        this.atLeastMillis = atLeastMillis;
+        this.tick = tick;
+        this.giveUpAt = giveUpAt;
+        this.result = result;
+    }
+
+    /** Ignores the reply that is awaited, if any. */
+    void doubt() {
+        if (asked != null) {
+            asked = null;
+            attempt++;
+            inDoubt = true;
+        }
+    }
+}

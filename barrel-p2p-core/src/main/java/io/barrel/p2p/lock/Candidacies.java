@@ -1,0 +1,188 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupView;
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.CandidacyOptions;
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.wire.NodeId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The elections of locks in which this node takes part: those that it asks for, and those that its application holds on any
+ * node. The latter keeps a node of e3651f1, which locks by leading, from succeeding a leader while the lock is held. On the
+ * loop, except {@link #close}.
+ */
+final class Candidacies {
+
+    static final int MAX_NAMES = 1_000;
+
+    /** How long a name is kept after the last request: a task that runs every five minutes needs no new election. */
+    private static final long IDLE_MILLIS = LockRecord.RETENTION_MILLIS;
+
+    /** How long a name that this node does not ask for is kept after its lock has ended. */
+    private static final long STANDBY_MILLIS = 10_000;
+
+    /** Before the candidates of e3651f1, which have priority 0. */
+    private static final CandidacyOptions OPTIONS =
+            CandidacyOptions.builder().priority(1).build();
+
+    private static final Logger log = LoggerFactory.getLogger(Candidacies.class);
+
+    private final LockContext context;
+    private final Predicate<String> isHeld;
+    private final Map<String, Entered> names = new LinkedHashMap<>();
+
+    private static final class Entered {
+        final Candidacy candidacy;
+        long keptUntil = Long.MIN_VALUE;
+
+        /** When another node was last seen to lead. */
+        long otherLedAt = Long.MIN_VALUE;
+
+        Entered(Candidacy candidacy) {
+            this.candidacy = candidacy;
+        }
+    }
+
+    /** @param isHeld whether a node of this application may hold the lock of a name */
+    Candidacies(LockContext context, Predicate<String> isHeld) {
+        this.context = context;
+        this.isHeld = isHeld;
+    }
+
+    /**
+     * Takes part because of a request, if need be in place of the name that is needed least.
+     *
+     * @param isInUse whether this node holds or asks for the lock of a name, which is then kept
+     * @return false if all names are in use
+     * @throws IllegalArgumentException if the application takes part in that election itself
+     */
+    boolean use(String name, Predicate<String> isInUse) {
+        if (!names.containsKey(name) && names.size() >= MAX_NAMES) {
+            String spare = names.entrySet().stream()
+                    .filter(entered -> !isInUse.test(entered.getKey()))
+                    .min(Comparator.<Map.Entry<String, Entered>, Boolean>comparing(
+                                    entered -> isHeld.test(entered.getKey()))
+                            .thenComparingLong(entered -> entered.getValue().keptUntil))
+                    .map(Map.Entry::getKey)
+                    .orElse(null);
+            if (spare == null) {
+                return false;
+            }
+            quit(spare);
+        }
+        enter(name);
+        used(name);
+        return true;
+    }
+
+    /** Keeps a name, if this node takes part, because a request has come. */
+    void used(String name) {
+        Entered entered = names.get(name);
+        if (entered != null) {
+            entered.keptUntil = context.now() + IDLE_MILLIS;
+        }
+    }
+
+    /** Takes part if the lock is held and there is room. */
+    void standBy(String name) {
+        if (!names.containsKey(name) && names.size() < MAX_NAMES && isHeld.test(name)) {
+            try {
+                enter(name);
+            } catch (IllegalArgumentException e) {
+                log.atDebug().setCause(e).log("The application takes part in the election of lock {} itself", name);
+            }
+        }
+    }
+
+    private void enter(String name) {
+        Entered entered = names.computeIfAbsent(
+                name, key -> new Entered(context.elections().campaign(LockNames.election(name), OPTIONS)));
+        observe(name, entered);
+    }
+
+    private void observe(String name, Entered entered) {
+        NodeId leader = leader(name);
+        if (leader != null && !leader.equals(context.self())) {
+            entered.otherLedAt = context.now();
+        }
+    }
+
+    private void quit(String name) {
+        Entered entered = names.remove(name);
+        if (entered != null) {
+            entered.candidacy.close();
+        }
+    }
+
+    /** Notes who leads, and leaves the elections that nobody needs. */
+    void review(Predicate<String> isInUse) {
+        long now = context.now();
+        for (Map.Entry<String, Entered> of : List.copyOf(names.entrySet())) {
+            String name = of.getKey();
+            Entered entered = of.getValue();
+            observe(name, entered);
+            if (isHeld.test(name)) {
+                entered.keptUntil = Math.max(entered.keptUntil, now + STANDBY_MILLIS);
+            } else if (now >= entered.keptUntil && !isInUse.test(name)) {
+                quit(name);
+            }
+        }
+    }
+
+    /** Lets the next review leave all elections whose locks are free. */
+    void expire() {
+        names.values().forEach(entered -> entered.keptUntil = Long.MIN_VALUE);
+    }
+
+    /** Leaves all elections, because the node has stopped. */
+    void close() {
+        List.copyOf(names.keySet()).forEach(this::quit);
+    }
+
+    boolean has(String name) {
+        return names.containsKey(name);
+    }
+
+    boolean isEmpty() {
+        return names.isEmpty();
+    }
+
+    List<String> names() {
+        return List.copyOf(names.keySet());
+    }
+
+    /** The node that decides for a name; null if nobody leads. */
+    @Nullable
+    NodeId leader(String name) {
+        Fence holder = context.election(LockNames.election(name)).holder(0);
+        return holder == null ? null : holder.holder();
+    }
+
+    List<GroupView.Participant> candidates(String name) {
+        return context.election(LockNames.election(name)).participants();
+    }
+
+    /** The leadership of this node; null if it does not lead, or has just paused. */
+    @Nullable
+    Leadership leadership(String name) {
+        Entered entered = names.get(name);
+        return entered == null
+                ? null
+                : entered.candidacy.leadership().filter(Leadership::isHeld).orElse(null);
+    }
+
+    /** Whether another node was seen to lead within that many milliseconds. */
+    boolean wasLedByOther(String name, long withinMillis) {
+        Entered entered = names.get(name);
+        return entered != null && entered.otherLedAt > context.now() - withinMillis;
+    }
+}

@@ -1,0 +1,168 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.lock.LockRecord.Run;
+import io.barrel.p2p.lock.LockReply.Outcome;
+import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.lock.LockTable.Known;
+import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Grants, extends and releases the locks whose elections this node leads. Replies when the record is stored. On the loop. */
+final class Decisions {
+
+    private final LockContext context;
+    private final Candidacies candidacies;
+    private final Takeovers takeovers;
+    private final LockTable table;
+
+    /** The records that are being written again. */
+    private final Set<Known> repairing = new HashSet<>();
+
+    Decisions(LockContext context, Candidacies candidacies, Takeovers takeovers, LockTable table) {
+        this.context = context;
+        this.candidacies = candidacies;
+        this.takeovers = takeovers;
+        this.table = table;
+    }
+
+    /** Answers a request to acquire, extend or release a lock. */
+    void decide(NodeId from, LockRequest request, Consumer<LockReply> reply) {
+        String name = request.name();
+        candidacies.used(name);
+        Leadership leadership = takeovers.deciding(name);
+        if (leadership == null) {
+            reply.accept(LockReply.of(decline(name)));
+            return;
+        }
+        long term = leadership.fence().term();
+        Known own = table.get(name, request.scope());
+        if (own != null && own.record().isOf(from, request.token())) {
+            change(own, request, term, reply);
+        } else if (request.kind() != Kind.ACQUIRE || isHeldByOther(from, request) || hasBeenRun(from, request)) {
+            reply.accept(LockReply.of(Outcome.REFUSED, table.timed(name, request.scope())));
+        } else if (!maySucceed(name, from)) {
+            reply.accept(LockReply.of(Outcome.RETRY));
+        } else if (own == null && table.isFull()) {
+            reply.accept(LockReply.failed(
+                    LockTable.MAX_RECORDS + " other locks are held in the cluster, or were in the last six minutes"));
+        } else {
+            write(grant(from, request).next(term, context.wallMillis(), request.millis(), false), request, reply);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // resigning does not fail, and the sender asks again
+    private Outcome decline(String name) {
+        String election = LockNames.election(name);
+        if (!context.elections().isLeader(election)) {
+            return Outcome.RETRY;
+        }
+        if (!candidacies.has(name)) {
+            return Outcome.FOREIGN;
+        }
+        if (context.phase() == SyncView.Phase.FULL
+                && candidacies.candidates(name).size() > 1) {
+            // It may never be synchronized.
+            context.elections().resign(election, Duration.ZERO);
+        }
+        return Outcome.RETRY;
+    }
+
+    /** Whether a node is known as a candidate that can lead. A holder must be one, so that the next leader asks it. */
+    private boolean maySucceed(String name, NodeId node) {
+        return candidacies.candidates(name).stream()
+                .anyMatch(candidate -> candidate.node().equals(node) && candidate.eligible());
+    }
+
+    /**
+     * Handles a request of the last holder, which may be a repeated one. An extension is granted after the end too, if
+     * nobody has had the lock since: the holder asked in time, and its request may have waited for a failover.
+     */
+    private void change(Known own, LockRequest request, long term, Consumer<LockReply> reply) {
+        LockRecord record = own.record();
+        boolean releases = request.kind() == Kind.RELEASE;
+        if (!releases && (record.released() || isHeldByOther(record.holder(), request))) {
+            reply.accept(LockReply.of(Outcome.REFUSED, table.timed(request.name(), request.scope())));
+        } else {
+            write(record.next(term, context.wallMillis(), request.millis(), releases), request, reply);
+        }
+    }
+
+    private boolean isHeldByOther(NodeId from, LockRequest request) {
+        return table.shared(request.name(), request.scope()).stream()
+                .anyMatch(known -> known.isHeld() && !known.record().isOf(from, request.token()));
+    }
+
+    private boolean hasBeenRun(NodeId from, LockRequest request) {
+        Tick tick = request.tick();
+        return tick != null
+                && table.shared(request.name(), request.scope()).stream()
+                        .flatMap(known -> recentRuns(known.record()))
+                        .anyMatch(run ->
+                                !run.node().equals(from) && tick.isCoveredBy(run, context.isPresent(run.node())));
+    }
+
+    private Stream<Run> recentRuns(LockRecord record) {
+        long wall = context.wallMillis();
+        return record.runs().stream().filter(run -> Math.abs(wall - run.at()) < LockRecord.RETENTION_MILLIS);
+    }
+
+    /** The last record with a new holder, of which the next revision is to be written. */
+    private LockRecord grant(NodeId from, LockRequest request) {
+        Known known = table.get(request.name(), request.scope());
+        LockRecord last = known == null ? null : known.record();
+        Stream<Run> runs = last == null ? Stream.empty() : recentRuns(last);
+        Tick tick = request.tick();
+        if (tick != null) {
+            runs = Stream.concat(
+                    Stream.of(new Run(tick.task(), from, tick.at(), tick.interval())),
+                    runs.filter(run -> !run.task().equals(tick.task())));
+        }
+        return new LockRecord(
+                request.name(),
+                request.scope(),
+                last == null ? 0 : last.term(),
+                last == null ? 0 : last.revision(),
+                0,
+                from,
+                request.token(),
+                0,
+                false,
+                runs.limit(LockRecord.MAX_RUNS).toList());
+    }
+
+    private void write(LockRecord record, LockRequest request, Consumer<LockReply> reply) {
+        table.written(record, request.millis());
+        long deadline = context.now() + request.millis();
+        context.write(record, answer -> {
+            if (answer.outcome() == Answer.Outcome.DONE) {
+                long remaining = Math.max(0, deadline - context.now());
+                reply.accept(LockReply.of(Outcome.DONE, List.of(new LockReply.Timed(record, remaining))));
+            } else if (answer.outcome() == Answer.Outcome.FULL) {
+                reply.accept(LockReply.failed(answer.detail()));
+            } else {
+                // The record is in the table, so the sender must not take this for a request that had no effect.
+                reply.accept(LockReply.of(Outcome.UNKNOWN));
+            }
+        });
+    }
+
+    /** Writes the records of a name again that the replica lacks, if this node decides for it. */
+    void repair(String name) {
+        List<Known> missing = table.shared(name, context.scope()).stream()
+                .filter(Known::isMissingInReplica)
+                .toList();
+        if (!missing.isEmpty() && takeovers.deciding(name) != null) {
+            missing.stream()
+                    .filter(repairing::add)
+                    .forEach(known -> context.write(known.record(), answer -> repairing.remove(known)));
+        }
+    }
+}

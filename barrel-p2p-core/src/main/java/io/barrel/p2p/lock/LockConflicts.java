@@ -1,0 +1,67 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.lock.LockReply.Outcome;
+import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.lock.LockTable.Known;
+import io.barrel.p2p.scope.NameConflict;
+import io.barrel.p2p.scope.NameConflicts;
+import io.barrel.p2p.scope.Scope;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds the names of locks that two applications use without a scope. The node that notices it tells the other one, which
+ * may never see a record of this application: that was refused each time, or its record is forgotten. On the loop.
+ */
+final class LockConflicts {
+
+    private static final int MOST_NAMES = 10_000;
+
+    private final LockContext context;
+    private final LockTable table;
+    private final NameConflicts conflicts;
+
+    /** The names that this node has asked for, and the applications that were told of that. */
+    private final Map<String, Set<Scope>> used = new Recent<>(MOST_NAMES);
+
+    LockConflicts(LockContext context, LockTable table, NameConflicts conflicts) {
+        this.context = context;
+        this.table = table;
+        this.conflicts = conflicts;
+    }
+
+    /** This node asks for a lock. */
+    void used(String name) {
+        used.computeIfAbsent(name, key -> new HashSet<>());
+        review(name);
+    }
+
+    /** Looks at the records of a name. */
+    void review(String name) {
+        Set<Scope> told = used.get(name);
+        if (told == null && table.get(name, context.scope()) == null) {
+            return;
+        }
+        for (Known known : table.of(name)) {
+            LockRecord record = known.record();
+            if (report(name, record.scope()) && told != null && told.add(record.scope())) {
+                context.send(record.holder(), LockRequest.about(Kind.CONFLICT, name, context.scope()), reply -> {
+                    if (reply.outcome() != Outcome.DONE) {
+                        told.remove(record.scope());
+                    }
+                });
+            }
+        }
+    }
+
+    /** A node with that scope uses a name that this application uses too; returns whether that is a conflict. */
+    boolean report(String name, Scope other) {
+        Scope own = context.scope();
+        boolean conflict = own.name().isEmpty() && other.name().isEmpty() && own.isOtherApplication(other);
+        if (conflict) {
+            conflicts.report(NameConflict.Kind.LOCK, name, other.application().orElseThrow());
+        }
+        return conflict;
+    }
+}

@@ -1,0 +1,46 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.claim.GroupView;
+import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Consumer;
+
+/** All that a {@link LockMachine} knows of its node and does there. On the loop; callbacks come later, on the loop too. */
+interface LockContext {
+
+    NodeId self();
+
+    Scope scope();
+
+    /** Monotonic milliseconds. */
+    long now();
+
+    /** Milliseconds since 1970. */
+    long wallMillis();
+
+    /** Whether this node has left its cluster. */
+    boolean hasLeft();
+
+    /** Whether this node has the records of its cluster. */
+    SyncView.Phase phase();
+
+    /** Whether a member is alive or only suspected. */
+    boolean isPresent(NodeId node);
+
+    LeaderElection elections();
+
+    /** The leader and the candidates of an election. */
+    GroupView election(String election);
+
+    /** Sends a request, also to this node. There is always a reply: {@link LockReply.Outcome#UNKNOWN} for a missing one. */
+    void send(NodeId to, LockRequest request, Consumer<LockReply> reply);
+
+    /** Replicates a record, and answers when it is on the disk of this node and of a neighbour, as far as they can write. */
+    void write(LockRecord record, Consumer<Answer> answer);
+
+    /** Calls {@link LockMachine#woken} after a delay in milliseconds. There is one timer: this replaces it. */
+    void wake(long delayMillis);
+}

@@ -1,0 +1,143 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.lock.LockReply.Outcome;
+import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.scope.NameConflicts;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks of one run of a node (docs/protocol.md, Locks). The leader of a name's election decides, and the others ask it.
+ * A state machine: clocks, messages and the disk are behind its {@link LockContext}. On the loop.
+ */
+final class LockMachine {
+
+    /** How often elections are looked at while this node takes part in any. */
+    static final long PERIOD_MILLIS = 250;
+
+    /** How soon a request is repeated. */
+    private static final long RETRY_MILLIS = 25;
+
+    /** How often all records are looked at. */
+    private static final long SWEEP_MILLIS = 10_000;
+
+    private final LockContext context;
+    private final LockTable table;
+    private final Candidacies candidacies;
+    private final Takeovers takeovers;
+    private final Decisions decisions;
+    private final LockRequests requests;
+    private final LockConflicts conflicts;
+
+    private long wakeAt = Long.MAX_VALUE;
+    private long reviewAt = Long.MIN_VALUE;
+    private long sweepAt = Long.MIN_VALUE;
+
+    LockMachine(LockContext context, NameConflicts nameConflicts) {
+        this.context = context;
+        this.table = new LockTable(context);
+        this.candidacies = new Candidacies(context, this::isHeldByThisApplication);
+        this.takeovers = new Takeovers(context, candidacies, table);
+        this.decisions = new Decisions(context, candidacies, takeovers, table);
+        this.requests = new LockRequests(context, candidacies, table);
+        this.conflicts = new LockConflicts(context, table, nameConflicts);
+    }
+
+    /** The locks of other applications do not count: to take part in their elections would look like a conflict. */
+    private boolean isHeldByThisApplication(String name) {
+        Scope own = context.scope();
+        return table.of(name).stream()
+                .filter(known -> own.shares(known.record().scope()))
+                .filter(known -> !own.isOtherApplication(known.record().scope()))
+                .anyMatch(known -> known.isHeld() || known.isUntimed());
+    }
+
+    LockRequests requests() {
+        return requests;
+    }
+
+    Candidacies candidacies() {
+        return candidacies;
+    }
+
+    /** As {@link Locks#acquire}. */
+    void acquire(Lease lease, long atMostMillis, long atLeastMillis, @Nullable String task) {
+        conflicts.used(lease.name());
+        requests.acquire(lease, atMostMillis, atLeastMillis, task);
+    }
+
+    /** The replica has a new value. */
+    void replicated(LockRecord record) {
+        table.replicated(record);
+        candidacies.standBy(record.name());
+        conflicts.review(record.name());
+    }
+
+    /** A request has come, from another node or from this one. */
+    void received(NodeId from, LockRequest request, Consumer<LockReply> reply) {
+        switch (request.kind()) {
+            case ACQUIRE, EXTEND, RELEASE -> decisions.decide(from, request, reply);
+            case READ -> reply.accept(LockReply.of(Outcome.DONE, table.timed(request.name(), request.scope())));
+            case TAKE_OVER -> reply.accept(LockReply.of(Outcome.DONE, requests.takenOver(from, request)));
+            case CONFLICT -> {
+                conflicts.report(request.name(), request.scope());
+                reply.accept(LockReply.of(Outcome.DONE));
+            }
+        }
+    }
+
+    /** The timer has fired. */
+    void woken() {
+        long now = context.now();
+        wakeAt = Long.MAX_VALUE;
+        if (now >= sweepAt) {
+            sweepAt = now + SWEEP_MILLIS;
+            table.sweep();
+            table.names().forEach(candidacies::standBy);
+        }
+        if (now >= reviewAt) {
+            reviewAt = now + PERIOD_MILLIS;
+            review();
+        }
+        requests.proceed();
+    }
+
+    private void review() {
+        requests.review();
+        candidacies.review(requests.names()::contains);
+        takeovers.review();
+        for (String name : candidacies.names()) {
+            decisions.repair(name);
+            readTime(name);
+        }
+    }
+
+    /** Asks the leader how long a lock is still held, so that this node knows it if it becomes the leader. */
+    private void readTime(String name) {
+        NodeId leader = candidacies.leader(name);
+        if (leader != null && !leader.equals(context.self()) && table.mustAskForTime(name)) {
+            LockRequest read = LockRequest.about(Kind.READ, name, context.scope());
+            context.send(leader, read, reply -> table.learn(leader, reply.records()));
+        }
+    }
+
+    /** Sets the timer. Must be called after each input. */
+    void settle() {
+        long delay;
+        if (requests.isWaiting()) {
+            delay = RETRY_MILLIS;
+        } else if (!candidacies.isEmpty()) {
+            delay = PERIOD_MILLIS;
+        } else if (!table.names().isEmpty()) {
+            delay = SWEEP_MILLIS;
+        } else {
+            return;
+        }
+        if (context.now() + delay < wakeAt) {
+            wakeAt = context.now() + delay;
+            context.wake(delay);
+        }
+    }
+}

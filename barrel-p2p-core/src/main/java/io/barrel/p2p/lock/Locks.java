@@ -1,0 +1,187 @@
+package io.barrel.p2p.lock;
+
+import com.google.protobuf.ByteString;
+import io.barrel.p2p.lock.Lease.Result;
+import io.barrel.p2p.map.LockMap;
+import io.barrel.p2p.messaging.Handlers;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.replica.PartNotice;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks of a node that may be started and stopped. Any node gets a free lock, and until when a lock is held is
+ * replicated and on disk. Pauses and network partitions can lead to two holders. Any thread; no method blocks.
+ */
+public final class Locks {
+
+    /** How long a request waits for a leader to decide. Longer than a node that finds no other waits before it leads. */
+    public static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** The most requests of a node that wait at a time. */
+    static final int MAX_CALLS = 10_000;
+
+    static final String ADDRESS = Messaging.RESERVED_PREFIX + "lock";
+    static final String COPY_ADDRESS = Messaging.RESERVED_PREFIX + "lock-copy";
+
+    private final Supplier<Optional<? extends LockPort>> engine;
+    private final LockServices services;
+    private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
+    private final AtomicLong tokens = new AtomicLong();
+
+    /** The futures that the loop is to complete, and how each is completed if the node stops before. */
+    private final Map<CompletableFuture<?>, Runnable> open = new ConcurrentHashMap<>();
+
+    private volatile @Nullable RunningLocks running;
+
+    /**
+     * Creates the locks of a node that has not started.
+     *
+     * @param engine empty while the node does not run
+     */
+    public Locks(Supplier<Optional<? extends LockPort>> engine, LockServices services) {
+        this.engine = engine;
+        this.services = services;
+    }
+
+    /**
+     * Asks for a lock. It is refused at once while the node does not run or has left its cluster.
+     *
+     * @param name any text
+     * @param atMost when the lock ends by itself, counted from the grant; cut to a hundred years
+     * @param atLeast for how long it is held even if it is released earlier
+     * @param task names the scheduled task that asks; null for other callers. A scheduled task is also refused if another
+     *     node has run the same tick
+     */
+    public Lease acquire(String name, Duration atMost, Duration atLeast, @Nullable String task) {
+        RunningLocks of = running;
+        Lease lease = new Lease(this, LockNames.of(name), tokens.incrementAndGet(), future(of, Result.REFUSED));
+        endAtStop(of, lease.end(), () -> lease.end().complete(null));
+        String scheduled = task == null ? null : LockNames.of(task);
+        if (of != null) {
+            of.post(machine -> {
+                try {
+                    machine.acquire(lease, Lease.millis(atMost), Lease.millis(atLeast), scheduled);
+                } catch (RuntimeException e) {
+                    lease.granted().completeExceptionally(e);
+                    lease.end().complete(null);
+                }
+            });
+        }
+        return lease;
+    }
+
+    /** Completes when the node has started for the first time. */
+    public CompletionStage<Void> whenStarted() {
+        return firstStart.minimalCompletionStage();
+    }
+
+    /** Leaves the elections of the locks that are free, without waiting until they have been idle. */
+    public void retire() {
+        post(machine -> machine.candidacies().expire());
+    }
+
+    void post(Consumer<LockMachine> input) {
+        RunningLocks of = running;
+        if (of != null) {
+            of.post(input);
+        }
+    }
+
+    /** Makes a request on the loop; its result is {@link Result#UNDECIDED} if the node does not run. */
+    CompletableFuture<Result> call(BiConsumer<LockRequests, Consumer<Result>> request) {
+        RunningLocks of = running;
+        CompletableFuture<Result> result = future(of, Result.UNDECIDED);
+        if (of != null) {
+            of.post(machine -> request.accept(machine.requests(), result::complete));
+        }
+        return result;
+    }
+
+    private <T> CompletableFuture<T> future(@Nullable RunningLocks of, T atStop) {
+        CompletableFuture<T> future =
+                of == null ? new CompletableFuture<>() : of.node.awaitable(new CompletableFuture<>());
+        endAtStop(of, future, () -> future.complete(atStop));
+        return future;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
+    private void endAtStop(@Nullable RunningLocks of, CompletableFuture<?> future, Runnable end) {
+        open.put(future, end);
+        future.whenComplete((value, failure) -> open.remove(future));
+        if (of == null || of != running) {
+            end.run();
+        }
+    }
+
+    /** Answers other nodes from now on. */
+    public void answer(Handlers handlers) {
+        // In order, so that a request that is taken back does not overtake the request itself.
+        handlers.add(ADDRESS, this::received);
+        handlers.add(COPY_ADDRESS, MessageHandler.unordered(this::copy));
+    }
+
+    private CompletionStage<ByteBuffer> received(Message message) {
+        LockRequest request = LockCodec.request(message.payload());
+        RunningLocks of = running;
+        CompletableFuture<LockReply> reply = new CompletableFuture<>();
+        endAtStop(of, reply, () -> reply.complete(LockReply.of(LockReply.Outcome.UNKNOWN)));
+        if (of != null) {
+            of.post(machine -> machine.received(message.from(), request, reply::complete));
+        }
+        return reply.thenApply(LockCodec::encode);
+    }
+
+    private CompletionStage<ByteBuffer> copy(Message message) {
+        RunningLocks of = running;
+        return of == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("the node does not run"))
+                : of.map.copy(message.from(), message.payload()).thenApply(stored -> ByteBuffer.allocate(0));
+    }
+
+    /** The node has started. */
+    public void started() {
+        engine.get().ifPresent(node -> {
+            // Greater than the tokens of an earlier process with the same name.
+            tokens.accumulateAndGet(node.wallMillis() << 20, Math::max);
+            RunningLocks of = new RunningLocks(node, services);
+            running = of;
+            // Nothing is decided before this: the node must win an election first.
+            of.post(machine -> of.read(of.map.keys()));
+            firstStart.complete(null);
+        });
+    }
+
+    /** Takes a notice of any part. On the loop. */
+    public void heard(PartNotice notice) {
+        RunningLocks of = running;
+        Set<ByteString> keys = LockMap.changed(notice);
+        if (of != null && !keys.isEmpty()) {
+            of.read(keys);
+        }
+    }
+
+    /** The node has stopped. */
+    public void stopped() {
+        RunningLocks of = running;
+        running = null;
+        if (of != null) {
+            of.close();
+        }
+        List.copyOf(open.values()).forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,99 @@
+package io.barrel.p2p.lock;
+
+import io.barrel.p2p.claim.GroupView.Participant;
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.lock.LockReply.Outcome;
+import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.wire.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells when a new leader knows enough to decide. The replica may lack the last writes of its predecessor, so it asks all
+ * candidates for their records: a holder is always one of them. On the loop.
+ */
+final class Takeovers {
+
+    /**
+     * How long a leader waits after it last saw its predecessor lead, which is no candidate any more if it resigned. A
+     * broadcast that was lost is repeated within a second, and leaders are seen once in a period.
+     */
+    private static final long PREDECESSOR_MILLIS = 1_000 + LockMachine.PERIOD_MILLIS;
+
+    /** A candidate that is alive and does not answer is not waited for any longer: its broadcasts have arrived by then. */
+    private static final long PATIENCE_MILLIS = 10_000;
+
+    private final LockContext context;
+    private final Candidacies candidacies;
+    private final LockTable table;
+    private final Map<String, Takeover> names = new HashMap<>();
+
+    private static final class Takeover {
+        final Leadership leadership;
+        final long begunAt;
+        final Set<NodeId> asked = new HashSet<>();
+        final Set<NodeId> answered = new HashSet<>();
+        boolean complete;
+
+        Takeover(Leadership leadership, long begunAt) {
+            this.leadership = leadership;
+            this.begunAt = begunAt;
+        }
+    }
+
+    Takeovers(LockContext context, Candidacies candidacies, LockTable table) {
+        this.context = context;
+        this.candidacies = candidacies;
+        this.table = table;
+    }
+
+    /** The leadership under which this node may decide for a name now; null if it may not. Goes on with a takeover. */
+    @Nullable
+    Leadership deciding(String name) {
+        Leadership leadership = candidacies.leadership(name);
+        if (leadership == null) {
+            return null;
+        }
+        Takeover takeover = names.get(name);
+        if (takeover == null || !takeover.leadership.equals(leadership)) {
+            takeover = new Takeover(leadership, context.now());
+            names.put(name, takeover);
+        }
+        takeover.complete = takeover.complete || proceed(name, takeover);
+        return takeover.complete && context.phase() == SyncView.Phase.SYNCHRONIZED ? leadership : null;
+    }
+
+    private boolean proceed(String name, Takeover takeover) {
+        Set<NodeId> missing = new HashSet<>();
+        for (Participant candidate : candidacies.candidates(name)) {
+            NodeId node = candidate.node();
+            if (!takeover.answered.contains(node)) {
+                missing.add(node);
+                ask(name, takeover, node);
+            }
+        }
+        return (missing.isEmpty() || context.now() - takeover.begunAt >= PATIENCE_MILLIS)
+                && !candidacies.wasLedByOther(name, PREDECESSOR_MILLIS);
+    }
+
+    private void ask(String name, Takeover takeover, NodeId node) {
+        if (takeover.asked.add(node)) {
+            context.send(node, LockRequest.about(Kind.TAKE_OVER, name, context.scope()), reply -> {
+                table.learn(node, reply.records());
+                takeover.asked.remove(node);
+                if (reply.outcome() == Outcome.DONE || reply.outcome() == Outcome.FOREIGN) {
+                    takeover.answered.add(node);
+                }
+            });
+        }
+    }
+
+    /** Forgets the names for which this node is no candidate any more. */
+    void review() {
+        names.keySet().removeIf(name -> !candidacies.has(name));
+    }
+}

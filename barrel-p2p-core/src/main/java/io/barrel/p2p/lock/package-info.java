@@ -1,0 +1,5 @@
+/** Locks with an end, for the starter's ShedLock provider (docs/protocol.md, Locks). Internal. */
+@NullMarked
+package io.barrel.p2p.lock;
+
+import org.jspecify.annotations.NullMarked;
