@@ -24,10 +24,13 @@ final class UserThreads {
     private static final int GOSSIP_TASKS = 4_096;
 
     /**
-     * Callbacks of one kind that may run, and block, at once. One listener or group takes only a few of these threads. They
+     * Callbacks of one kind that may run, and block, at once. One listener or election takes only a few of these threads. They
      * are started on demand and end when idle.
      */
     private static final int CALLBACK_THREADS = 256;
+
+    /** The same for shards: by default, 32 groups may block in all their calls of {@code releasing}. */
+    private static final int SHARD_THREADS = 2_048;
 
     /** Recurrences that are asked at once. They compute, and thousands may be due together. */
     private static final int PLANNING_THREADS = 8;
@@ -103,7 +106,11 @@ final class UserThreads {
         this.events = executor("events", 1, EventDispatcher.CAPACITY);
         this.gossip = executor("gossip", node.gossip().listenerThreads(), GOSSIP_TASKS);
         for (Callback kind : Callback.values()) {
-            int threads = kind == Callback.PLANNING ? PLANNING_THREADS : CALLBACK_THREADS;
+            int threads = switch (kind) {
+                case SHARDS -> SHARD_THREADS;
+                case PLANNING -> PLANNING_THREADS;
+                case MAPS, LEADERS, FITNESS, COMPLETIONS -> CALLBACK_THREADS;
+            };
             callbacks.put(kind, executor(kind.name().toLowerCase(Locale.ROOT), threads, CALLBACK_TASKS));
         }
         this.jobs = executor(

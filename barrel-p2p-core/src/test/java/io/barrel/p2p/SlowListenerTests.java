@@ -34,6 +34,7 @@ class SlowListenerTests extends LocalNodesTest {
     private static final int PARTITIONS = 32;
     private static final ShardOptions OPTIONS = ShardOptions.builder()
             .partitions(PARTITIONS)
+            .releaseThreads(8)
             .releaseTimeout(Duration.ofMinutes(5))
             .build();
 

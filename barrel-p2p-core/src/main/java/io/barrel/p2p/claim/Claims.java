@@ -254,6 +254,11 @@ public final class Claims {
             if (here != null) {
                 here.listener().heldElsewhere(elsewhere.held());
             }
+        } else if (notice instanceof MoveCancelled cancelled) {
+            Joined here = joined.get(cancelled.group());
+            if (here != null) {
+                here.listener().moveCancelled(cancelled.seat(), cancelled.fence());
+            }
         } else if (notice instanceof FitAsked asked) {
             Joined here = joined.get(asked.group());
             if (here != null) {

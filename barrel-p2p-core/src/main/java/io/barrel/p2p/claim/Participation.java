@@ -7,13 +7,12 @@ import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** How this node takes part in a group: which seats it takes, keeps and releases. On the loop. */
@@ -208,7 +207,7 @@ final class Participation {
             wakeAt(abstention.until());
         }
         yieldToGreater(known, now);
-        Set<Integer> free = free(known);
+        List<Integer> free = free(known);
         handed.review(known, now);
         if (!isEnough(known)) {
             loseAll(LossReason.TOO_FEW);
@@ -269,14 +268,11 @@ final class Participation {
     }
 
     /** The seats that no node has or wants to take. */
-    private Set<Integer> free(Group known) {
-        Set<Integer> free = new HashSet<>();
-        for (int seat = 0; seat < known.seats(); seat++) {
-            if (known.holder(seat) == null && known.claimant(seat) == null && !seats.containsKey(seat)) {
-                free.add(seat);
-            }
-        }
-        return free;
+    private List<Integer> free(Group known) {
+        return IntStream.range(0, known.seats())
+                .filter(seat -> known.holder(seat) == null && known.claimant(seat) == null && !seats.containsKey(seat))
+                .boxed()
+                .toList();
     }
 
     /** Holds the seats that no other node has claimed for long enough. A node that others cannot reach waits for them. */
@@ -334,7 +330,10 @@ final class Participation {
             }
             NodeId heir = next.of(seat);
             if (own.is(State.RELEASING)) {
-                if (now >= own.due()) {
+                if (self.equals(heir) && options.releaseMillis() == ClaimOptions.UNLIMITED) {
+                    seats.put(seat, new OwnSeat(own.fence(), State.HELD, 0));
+                    notices.accept(new MoveCancelled(group, seat, own.fence()));
+                } else if (now >= own.due()) {
                     hand(seat, heir, LossReason.MOVED, now);
                 } else {
                     wakeAt(own.due());

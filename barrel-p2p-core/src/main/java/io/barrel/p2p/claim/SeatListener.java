@@ -12,6 +12,9 @@ public interface SeatListener {
     /** Another node is to have a seat. The application finishes with it, then calls {@link Claims#released}. */
     default void releasing(int seat, Fence fence) {}
 
+    /** A seat that was to move stays on this node, unless the application releases it all the same. */
+    default void moveCancelled(int seat, Fence fence) {}
+
     /** Another node has got the seat of an election, or no other node has it any more. */
     default void heldElsewhere(boolean held) {}
 

@@ -42,7 +42,8 @@ final class GroupCalls {
         this.options = options;
         this.claims = claims;
         for (Method method : Method.values()) {
-            queues.put(method, new CallQueue(options.threads(), task -> claims.execute(Callback.SHARDS, task)));
+            int threads = method == Method.ACQUIRED ? options.acquireThreads() : options.releaseThreads();
+            queues.put(method, new CallQueue(threads, task -> claims.execute(Callback.SHARDS, task)));
         }
     }
 

@@ -45,8 +45,8 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     private final Consumer<JoinedGroup> onClose;
     private final List<OwnPartition> own;
 
-    /** Guarded by this. */
-    private State state = State.JOINED;
+    /** Written under the lock of this object, which is never taken by a thread that holds a partition's lock. */
+    private volatile State state = State.JOINED;
 
     /** The name of this node, from the first fence that it got. */
     private volatile @Nullable NodeId self;
@@ -89,6 +89,13 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     }
 
     @Override
+    public synchronized void moveCancelled(int seat, Fence fence) {
+        if (state == State.JOINED && has(seat, fence)) {
+            own.get(seat).keep();
+        }
+    }
+
+    @Override
     public void lost(int seat, Fence fence, LossReason reason) {
         if (has(seat, fence) && reason == LossReason.MOVED) {
             own.get(seat).moved();
@@ -116,7 +123,8 @@ final class JoinedGroup implements ShardGroup, SeatListener {
 
     /** Leaves the group until the next start. Other nodes get the partitions that are left. */
     CompletableFuture<Void> pause() {
-        return claims.pause(group, this);
+        // If a listener was late, that start may have come already.
+        return state == State.JOINED ? CompletableFuture.completedFuture(null) : claims.pause(group, this);
     }
 
     /** Gives up all partitions for good. Completes when the application has finished with them. */
@@ -153,7 +161,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
                         .addKeyValue("shards", name)
                         .log(
                                 "Stopping before {} partitions of the group {} were released: they get lost. Make"
-                                        + " releasing faster, or raise ShardOptions.threads or claim.stop-timeout",
+                                        + " releasing faster, or raise ShardOptions.releaseThreads or claim.stop-timeout",
                                 lost,
                                 name);
             }

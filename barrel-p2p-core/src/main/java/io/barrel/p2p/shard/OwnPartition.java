@@ -123,6 +123,11 @@ final class OwnPartition {
         advance();
     }
 
+    /** Takes back {@link #release}, unless the call has begun. */
+    synchronized void keep() {
+        moves = false;
+    }
+
     /** This node no longer has the partition. Returns whether the listener had it, and so gets {@code lost}. */
     synchronized boolean lose() {
         boolean known = held != null;

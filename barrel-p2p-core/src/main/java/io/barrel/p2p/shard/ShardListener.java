@@ -5,7 +5,7 @@ import io.barrel.p2p.claim.Fence;
 /**
  * Is told which partitions this node gets and loses. The calls for one partition come one after the other, except that
  * {@link #lost} does not wait for {@link #releasing}; those for different partitions may come at the same time. They are
- * made on {@linkplain ShardOptions#threads threads of the group} and may block.
+ * made on {@linkplain ShardOptions#releaseThreads threads of the group} and may block.
  */
 public interface ShardListener {
 

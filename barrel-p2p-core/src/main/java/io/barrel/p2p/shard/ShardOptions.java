@@ -14,17 +14,19 @@ public final class ShardOptions {
     /** The largest number of partitions in a group. */
     public static final int MAX_PARTITIONS = ClaimOptions.MAX_SEATS;
 
-    /** The largest value of {@link #threads}. */
-    public static final int MAX_THREADS = 64;
+    /** The largest value of {@link #acquireThreads} and {@link #releaseThreads}. */
+    public static final int MAX_THREADS = 256;
 
     private final int partitions;
     private final Duration releaseTimeout;
-    private final int threads;
+    private final int acquireThreads;
+    private final int releaseThreads;
 
     private ShardOptions(Builder from) {
         this.partitions = from.partitions;
         this.releaseTimeout = from.releaseTimeout;
-        this.threads = from.threads;
+        this.acquireThreads = from.acquireThreads;
+        this.releaseThreads = from.releaseThreads;
     }
 
     /** Starts with the defaults. */
@@ -47,9 +49,17 @@ public final class ShardOptions {
         return releaseTimeout;
     }
 
-    /** How many calls of each method of the listener may run, and block, at once. */
-    public int threads() {
-        return threads;
+    /** How many calls of {@link ShardListener#acquired} may run, and block, at once. */
+    public int acquireThreads() {
+        return acquireThreads;
+    }
+
+    /**
+     * How many calls of {@link ShardListener#releasing} may run, and block, at once; as many of {@link ShardListener#lost}.
+     * Lower it if the calls queue for a lock or a connection, because that counts against the {@link #releaseTimeout}.
+     */
+    public int releaseThreads() {
+        return releaseThreads;
     }
 
     /** Makes {@link ShardOptions}. For one thread. */
@@ -57,7 +67,8 @@ public final class ShardOptions {
 
         private int partitions = 256;
         private Duration releaseTimeout = Duration.ofSeconds(10);
-        private int threads = 8;
+        private int acquireThreads = 8;
+        private int releaseThreads = 64;
 
         private Builder() {}
 
@@ -73,9 +84,18 @@ public final class ShardOptions {
             return this;
         }
 
-        /** Sets {@link ShardOptions#threads}, 1 to {@value #MAX_THREADS}; 8 if not set. */
-        public Builder threads(int threads) {
-            this.threads = threads;
+        /** Sets {@link ShardOptions#acquireThreads}, 1 to {@value #MAX_THREADS}; 8 if not set. */
+        public Builder acquireThreads(int acquireThreads) {
+            this.acquireThreads = acquireThreads;
+            return this;
+        }
+
+        /**
+         * Sets {@link ShardOptions#releaseThreads}, 1 to {@value #MAX_THREADS}; 64 if not set, so that 256 partitions which
+         * take 4 s each are released within a stop timeout of 20 s.
+         */
+        public Builder releaseThreads(int releaseThreads) {
+            this.releaseThreads = releaseThreads;
             return this;
         }
 
@@ -92,10 +112,15 @@ public final class ShardOptions {
             if (releaseTimeout.isNegative() || releaseTimeout.compareTo(LONGEST) > 0) {
                 throw new IllegalArgumentException("releaseTimeout must be from 0 to 5 min, found " + releaseTimeout);
             }
-            if (threads < 1 || threads > MAX_THREADS) {
-                throw new IllegalArgumentException("threads must be from 1 to " + MAX_THREADS + ", found " + threads);
-            }
+            checkThreads("acquireThreads", acquireThreads);
+            checkThreads("releaseThreads", releaseThreads);
             return new ShardOptions(this);
+        }
+
+        private static void checkThreads(String name, int threads) {
+            if (threads < 1 || threads > MAX_THREADS) {
+                throw new IllegalArgumentException(name + " must be from 1 to " + MAX_THREADS + ", found " + threads);
+            }
         }
     }
 }

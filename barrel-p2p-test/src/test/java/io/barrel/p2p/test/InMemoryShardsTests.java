@@ -57,6 +57,7 @@ class InMemoryShardsTests {
         final List<Integer> lost = new ArrayList<>();
         IntConsumer onAcquired = partition -> {};
         IntConsumer onReleasing = partition -> {};
+        IntConsumer onLost = partition -> {};
 
         Worker(int node) {
             this.node = node;
@@ -96,6 +97,7 @@ class InMemoryShardsTests {
 
         @Override
         public void lost(int partition) {
+            onLost.accept(partition);
             has.remove(partition);
             lost.add(partition);
         }
@@ -147,6 +149,26 @@ class InMemoryShardsTests {
         assertThat(overlaps).isEmpty();
         assertThat(first.lost).isEmpty();
         assertThat(logged(Level.WARN)).isEmpty();
+    }
+
+    @Test
+    void partitionsThatStillWaitForTheirCallStayIfTheOtherNodeGoes() {
+        List<Integer> released = new ArrayList<>();
+        first.joinAndGetAll();
+        ShardGroup other = second.join();
+        first.onReleasing = partition -> {
+            released.add(partition);
+            if (released.size() == 3) {
+                other.close();
+            }
+            cluster.advance(SECOND);
+        };
+
+        cluster.advance(Duration.ofMinutes(2));
+
+        assertThat(released).hasSize(3);
+        assertThat(first.has).hasSize(PARTITIONS);
+        assertThat(overlaps).isEmpty();
     }
 
     @Test
@@ -308,6 +330,20 @@ class InMemoryShardsTests {
     }
 
     @Test
+    void nodeThatStopsWithoutRetiringCallsLostBeforeThePartitionsMove() {
+        first.joinAndGetAll();
+        second.join();
+        cluster.advance(Duration.ofSeconds(20));
+        first.onLost = partition -> cluster.advance(Duration.ofMillis(10));
+
+        cluster.stop(cluster.node(0));
+        cluster.await(() -> second.has.size() == PARTITIONS, PATIENCE);
+
+        assertThat(first.has).isEmpty();
+        assertThat(overlaps).isEmpty();
+    }
+
+    @Test
     void nodeThatCrashedAndStartsAgainLosesItsPartitionsBeforeItAcquiresThem() {
         ShardGroup group = first.joinAndGetAll();
 
@@ -336,8 +372,8 @@ class InMemoryShardsTests {
     @Test
     void boundsAreChecked() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> options.threads(0).build())
-                .withMessageContaining("1 to 64");
+                .isThrownBy(() -> options.releaseThreads(0).build())
+                .withMessageContaining("releaseThreads must be from 1 to 256");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> cluster.node(0).p2p().retire(SECOND.negated()))
                 .withMessageContaining("0 to 1 day");
