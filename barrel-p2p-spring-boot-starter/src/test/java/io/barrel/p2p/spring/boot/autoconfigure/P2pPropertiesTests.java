@@ -15,6 +15,7 @@ import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.security.KeySuccession;
@@ -48,6 +49,7 @@ class P2pPropertiesTests {
                         .with(ClaimConfig.DEFAULT)
                         .with(MemoryConfig.DEFAULT)
                         .with(ScheduleConfig.DEFAULT)
+                        .with(Scope.NONE)
                         .with(StreamConfig.DEFAULT)
                         .with(PathConfig.DEFAULT)
                         .build());
@@ -73,6 +75,7 @@ class P2pPropertiesTests {
         Map<String, String> values = new HashMap<>();
         values.put("node-name", "orders@host1");
         values.put("cluster-name", "blue");
+        values.put("scope", "shop");
         values.put("bind-address", "127.0.0.1");
         values.put("listen-port", "9100");
         values.put("advertise-address", "orders.example:9200");
@@ -217,6 +220,7 @@ class P2pPropertiesTests {
                                 .threads(9)
                                 .stopTimeout(Duration.ofSeconds(14))
                                 .build())
+                        .with(Scope.of(null, "shop"))
                         .with(StreamConfig.builder()
                                 .handlerThreads(10)
                                 .idleTimeout(Duration.ofMinutes(6))
