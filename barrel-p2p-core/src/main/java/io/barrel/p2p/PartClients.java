@@ -90,6 +90,7 @@ final class PartClients {
         ReminderCopies copies = new ReminderCopies(running::get, neighbours, messaging);
         copies.answer(handlers);
         this.reminders = new RemindersClient(running::get, claims, schedules::execute, notRunning, copies::copy);
+        schedules.readRecurrencesWith(reminders::recurrence);
     }
 
     /** Calls the application on these threads from now on. */

@@ -32,7 +32,7 @@ final class StateNodeProgram implements StateNode {
     private static final String FIRED = "fired";
 
     private final String name;
-    private final BarrelP2p node;
+    final BarrelP2p node;
     private boolean handling;
 
     /** Starts a node in a {@link TimeLapseRuntime}. */

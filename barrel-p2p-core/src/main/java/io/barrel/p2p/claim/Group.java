@@ -107,7 +107,8 @@ final class Group {
             if (parties.containsKey(of.party().node())) {
                 Claim claim = of.claim();
                 present.put(of.entry().owner(), claim);
-                participants.add(new Participant(of.entry().owner(), claim.eligible(), claim.seats()));
+                participants.add(
+                        new Participant(of.entry().owner(), claim.eligible(), claim.seats(), claim.priority()));
                 if (claim.joined() < first) {
                     first = claim.joined();
                     seats = claim.seats();

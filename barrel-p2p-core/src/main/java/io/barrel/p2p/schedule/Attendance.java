@@ -5,6 +5,7 @@ import io.barrel.p2p.claim.GroupNames;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds jobs, or topics of reminders, that no node has had for some time. On the loop. */
 final class Attendance {
@@ -36,15 +37,18 @@ final class Attendance {
     /**
      * Checks all jobs or topics if it is time to. Returns those to report now: no node has them, and they were not
      * reported before.
+     *
+     * @param exempt tells those that need no node
      */
-    List<String> look(Set<String> all, long now) {
+    List<String> look(Set<String> all, Predicate<String> exempt, long now) {
         if (now < lookAt) {
             return List.of();
         }
         lookAt = now + LOOK_MILLIS;
         Set<String> before = found;
         found = new HashSet<>(all);
-        found.removeIf(name -> !claims.group(names.group(name)).participants().isEmpty());
+        found.removeIf(name -> exempt.test(name)
+                || !claims.group(names.group(name)).participants().isEmpty());
         told.retainAll(found);
         return found.stream()
                 .filter(before::contains)

@@ -11,14 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param notLaterMillis how long after its time an occurrence may begin; 0 for any time
  * @param attempts how often an occurrence is tried at most
  * @param payload what the handlers of a reminder get; empty for jobs
+ * @param timeoutMillis after how long the handler of a reminder is interrupted; 0 for never, and for jobs: each node has
+ *     its own timeout for them, because e3651f1 would take the lack of one for another definition
  */
-record Declaration(String recurrence, Missed missed, long notLaterMillis, int attempts, ByteString payload) {
+record Declaration(
+        String recurrence, Missed missed, long notLaterMillis, int attempts, ByteString payload, long timeoutMillis) {
 
     static final int LONGEST_TEXT = 500;
 
     /** The definition of a job. */
     Declaration(String recurrence, Missed missed, long notLaterMillis, int attempts) {
-        this(recurrence, missed, notLaterMillis, attempts, ByteString.EMPTY);
+        this(recurrence, missed, notLaterMillis, attempts, ByteString.EMPTY, 0);
     }
 
     /**
@@ -34,7 +37,8 @@ record Declaration(String recurrence, Missed missed, long notLaterMillis, int at
                 options.missed(),
                 notLaterThan == null ? 0 : notLaterThan.toMillis(),
                 options.attempts(),
-                payload);
+                payload,
+                options.timeoutMillis());
     }
 
     private static String text(Recurrence recurrence) {
@@ -49,6 +53,10 @@ record Declaration(String recurrence, Missed missed, long notLaterMillis, int at
     /** The same without a payload. */
     Declaration withoutPayload() {
         return new Declaration(recurrence, missed, notLaterMillis, attempts);
+    }
+
+    Declaration withTimeout(long millis) {
+        return new Declaration(recurrence, missed, notLaterMillis, attempts, payload, millis);
     }
 
     /** The same as options. */

@@ -1,12 +1,14 @@
 package io.barrel.p2p.schedule;
 
 import com.google.protobuf.ByteString;
+import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A job of this node's application, and the thread that runs it. Any thread. */
+/** A job of this node's application. Any thread. */
 final class DeclaredJob implements ScheduledJob {
 
     private static final Logger log = LoggerFactory.getLogger(DeclaredJob.class);
@@ -17,7 +19,6 @@ final class DeclaredJob implements ScheduledJob {
     private final Job job;
     private final Declaration declaration;
     private final Consumer<DeclaredJob> closed;
-    private final Interruptible work = new Interruptible();
 
     DeclaredJob(String name, Recurrence recurrence, JobOptions options, Job job, Consumer<DeclaredJob> closed) {
         this.name = name;
@@ -25,7 +26,11 @@ final class DeclaredJob implements ScheduledJob {
         this.options = options;
         this.job = job;
         this.closed = closed;
-        this.declaration = Declaration.of(recurrence, options, ByteString.EMPTY);
+        this.declaration = Declaration.of(recurrence, options, ByteString.EMPTY).withTimeout(0);
+        if (recurrence instanceof FixedDelay && (options.missed() != Missed.ONCE || options.notLaterThan() != null)) {
+            throw new IllegalArgumentException(
+                    "The job " + name + " has a fixed delay, so it misses no ticks: do not set missed or notLaterThan");
+        }
     }
 
     @Override
@@ -33,15 +38,35 @@ final class DeclaredJob implements ScheduledJob {
         return name;
     }
 
-    Declaration declaration() {
-        return declaration;
+    Job job() {
+        return job;
     }
 
-    /** Works out what follows after a tick; null if the recurrence fails. */
+    ScheduleCommand.Declare declare() {
+        return new ScheduleCommand.Declare(
+                name,
+                declaration,
+                options.timeoutMillis(),
+                options.initialDelay().toMillis());
+    }
+
+    /**
+     * Works out what follows after a tick; null if the recurrence fails.
+     *
+     * @param reader reads the text of a former recurrence
+     */
     @Nullable
-    Plan plan(long after, long now) {
+    Plan plan(ScheduleNotice.Asked asked, Function<String, Recurrence> reader) {
+        FormerRecurrence former = asked.former();
         try {
-            return Plan.of(recurrence, options, after, now);
+            if (recurrence instanceof FixedDelay delay) {
+                Plan before = former == null
+                        ? null
+                        : Plan.of(former.followedBy(read(former, reader), null), options, asked.after(), asked.now());
+                return delay.plan(asked.after(), asked.now(), before);
+            }
+            Recurrence ticks = former == null ? recurrence : former.followedBy(read(former, reader), recurrence);
+            return Plan.of(ticks, options, asked.after(), asked.now());
         } catch (RuntimeException e) {
             log.atError()
                     .setCause(e)
@@ -51,22 +76,23 @@ final class DeclaredJob implements ScheduledJob {
         }
     }
 
-    /** Runs the job on the calling thread. */
-    Result run(Occurrence occurrence) {
-        return work.run(() -> job.run(occurrence), (result, failure) -> {
-            if (result.kind() == Result.Kind.PUT_BACK) {
-                log.atInfo()
-                        .addKeyValue("job", name)
-                        .log("The job {} was interrupted and will run again on another node", occurrence);
-            } else {
-                log.atWarn().setCause(failure).addKeyValue("job", name).log("The job {} failed", occurrence);
-            }
-        });
-    }
-
-    /** Interrupts the job if it is running. */
-    void interrupt() {
-        work.interrupt();
+    private @Nullable Recurrence read(FormerRecurrence former, Function<String, Recurrence> reader) {
+        if (FixedDelay.isOne(former.text())) {
+            return null;
+        }
+        try {
+            return reader.apply(former.text());
+        } catch (IllegalArgumentException e) {
+            log.atWarn()
+                    .addKeyValue("job", name)
+                    .log(
+                            "The job {} has missed ticks of its former recurrence {} since {}. This node cannot read it, and"
+                                    + " counts those of the present one instead",
+                            name,
+                            former.text(),
+                            Instant.ofEpochMilli(former.first()));
+            return recurrence instanceof FixedDelay ? null : recurrence;
+        }
     }
 
     @Override

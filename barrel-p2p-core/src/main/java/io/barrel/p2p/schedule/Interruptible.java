@@ -3,39 +3,48 @@ package io.barrel.p2p.schedule;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Runs code of the application, one call at a time, which other threads may interrupt. */
+/** One run of code of the application, which other threads may interrupt, also before it has begun. */
 final class Interruptible {
 
+    private static final Result INTERRUPTED_BY_OTHERS = Result.failed("it returned after its thread was interrupted");
+
     private @Nullable Thread runner;
-    private boolean interrupted;
+
+    /** What the run counts as since it was interrupted; null if it was not. */
+    private @Nullable Result verdict;
+
+    private volatile boolean overrunning;
 
     /** What is run. */
     interface Work {
-
         void run() throws Exception;
     }
 
     /**
-     * Runs it on the calling thread.
+     * Runs it on the calling thread. A run that was interrupted is no success even if it returns: nothing tells whether it
+     * has finished its work.
      *
-     * @param failed is told if it did not succeed, and why
+     * @param failed is told if it did not succeed, and what it threw, if anything
      */
-    Result run(Work work, BiConsumer<Result, Throwable> failed) {
-        begin();
+    Result run(Work work, BiConsumer<Result, @Nullable Throwable> failed) {
+        Throwable failure = null;
         try {
-            work.run();
-            return Result.DONE;
+            if (begin()) {
+                work.run();
+            }
         } catch (Throwable e) {
             // Any failure is caught, because a run without a result would never end.
-            Result result = isInterrupted() ? Result.PUT_BACK : Result.failed(e);
-            tell(failed, result, e);
-            return result;
-        } finally {
-            end();
+            failure = e;
         }
+        Result result = end(failure == null ? null : Result.failed(failure));
+        if (result.kind() != Result.Kind.DONE) {
+            tell(failed, result, failure);
+        }
+        return result;
     }
 
-    private static void tell(BiConsumer<Result, Throwable> failed, Result result, Throwable failure) {
+    private static void tell(
+            BiConsumer<Result, @Nullable Throwable> failed, Result result, @Nullable Throwable failure) {
         try {
             failed.accept(result, failure);
         } catch (RuntimeException e) {
@@ -43,29 +52,40 @@ final class Interruptible {
         }
     }
 
-    private synchronized void begin() {
+    private synchronized boolean begin() {
         runner = Thread.currentThread();
-        interrupted = false;
+        return verdict == null;
     }
 
-    private synchronized void end() {
+    private synchronized Result end(@Nullable Result failure) {
         runner = null;
-        if (interrupted) {
-            // The thread runs something else later.
-            Thread.interrupted();
+        // Clears the flag: the thread runs something else later.
+        boolean flagged = Thread.interrupted();
+        if (verdict != null) {
+            return verdict;
+        }
+        return failure != null ? failure : flagged ? INTERRUPTED_BY_OTHERS : Result.DONE;
+    }
+
+    /** Interrupts the work. The first result that is given here is that of the run. */
+    synchronized void interrupt(Result result) {
+        verdict = verdict == null ? result : verdict;
+        if (runner != null) {
+            runner.interrupt();
         }
     }
 
-    private synchronized boolean isInterrupted() {
-        return interrupted;
+    /** The thread that is in the code of the application; null if none is. */
+    synchronized @Nullable Thread thread() {
+        return runner;
     }
 
-    /** Interrupts the work if it is under way. */
-    synchronized void interrupt() {
-        Thread running = runner;
-        if (running != null) {
-            interrupted = true;
-            running.interrupt();
-        }
+    /** It takes too long. */
+    void overrun() {
+        overrunning = true;
+    }
+
+    boolean isOverrunning() {
+        return overrunning && thread() != null;
     }
 }

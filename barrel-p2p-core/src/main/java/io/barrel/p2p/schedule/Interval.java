@@ -14,11 +14,16 @@ record Interval(Duration interval) implements Recurrence {
     private static final Duration LONGEST = Duration.ofDays(3_650);
 
     Interval {
-        if (interval.compareTo(SHORTEST) < 0 || interval.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("An interval must be from 1 s to 3,650 days, not " + interval);
+        check("An interval", interval);
+    }
+
+    /** Checks the time between two runs. */
+    static void check(String what, Duration time) {
+        if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException(what + " must be from 1 s to 3,650 days, not " + time);
         }
-        if (!interval.equals(Duration.ofMillis(interval.toMillis()))) {
-            throw new IllegalArgumentException("An interval must be in whole milliseconds, not " + interval);
+        if (!time.equals(Duration.ofMillis(time.toMillis()))) {
+            throw new IllegalArgumentException(what + " must be in whole milliseconds, not " + time);
         }
     }
 

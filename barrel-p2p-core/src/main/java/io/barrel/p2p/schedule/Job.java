@@ -6,8 +6,9 @@ public interface Job {
 
     /**
      * Does the work once. Called on a thread for jobs, and may block for as long as the work takes. Meanwhile no other
-     * node runs the same occurrence, unless this node is marked dead. The thread is interrupted if the work is still
-     * running at the end of {@link ScheduleConfig#stopTimeout}.
+     * node runs the same occurrence, unless this node is marked dead. The thread is interrupted at the end of
+     * {@link ScheduleConfig#stopTimeout} or of {@link JobOptions#timeout}, or by an operator. A run that was interrupted is
+     * no success, even if it returns normally.
      *
      * @throws Exception if the run failed; it is tried again later
      */

@@ -5,10 +5,16 @@ import io.barrel.p2p.claim.ClaimOptions;
 import io.barrel.p2p.claim.ClaimOptions.Placement;
 import io.barrel.p2p.claim.ClaimView;
 import io.barrel.p2p.claim.GroupNames;
+import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.replica.Agenda;
+import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
+import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.wire.NodeId;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -27,7 +33,16 @@ final class JobKeeper {
     /** After this time, a definition that no other node has is replaced by that of this node. */
     private static final long ALONE_MILLIS = 10_000;
 
-    private static final ClaimOptions SEAT = new ClaimOptions(1, Placement.SPREAD, false, 0, false, 1, 0);
+    /** The same if the nodes that had it were seen to go, as in a rollback. */
+    private static final long LEFT_ALONE_MILLIS = 2_000;
+
+    /** How often a node that gives way checks whether others still have the job. */
+    private static final long CHECK_MILLIS = 1_000;
+
+    /** See {@link OwnJob#insistUntil}. */
+    private static final long INSIST_MILLIS = 60_000;
+
+    private static final ClaimOptions SEAT = new ClaimOptions(1, Placement.SPREAD, false, Failover.LEVEL, false, 1, 0);
 
     private final PartPorts ports;
     private final JobBook book;
@@ -35,6 +50,11 @@ final class JobKeeper {
     private final Agenda<String> agenda;
     private final Consumer<PartOutput> outputs;
     private final Progress progress;
+    private final TurnedOffJobs turnedOff;
+
+    /** The state before a new revision, for jobs that have not been reviewed since. */
+    private final Map<String, JobState> replaced = new HashMap<>();
+
     private final Map<String, OwnJob> jobs = new TreeMap<>();
     private boolean retiring;
     private boolean suspended;
@@ -53,7 +73,16 @@ final class JobKeeper {
         this.claims = claims;
         this.agenda = agenda;
         this.outputs = outputs;
-        this.progress = new Progress(ports, maxSkewMillis, book, claims.pulse(), runs, agenda, new Notices());
+        this.progress = new Progress(
+                ports,
+                maxSkewMillis,
+                book,
+                claims.pulse(),
+                runs,
+                agenda,
+                new Failover(ports, claims, NAMES::group, outputs),
+                new Notices());
+        this.turnedOff = new TurnedOffJobs(ports, book, claims, agenda);
     }
 
     /** The monotonic time of what is handled now, in milliseconds. */
@@ -67,8 +96,16 @@ final class JobKeeper {
         return progress;
     }
 
-    void declare(String name, Declaration declaration) {
-        OwnJob job = jobs.computeIfAbsent(name, key -> new OwnJob(name, declaration));
+    void declare(ScheduleCommand.Declare declare) {
+        Declaration declaration = declare.declaration();
+        OwnJob job = jobs.computeIfAbsent(declare.job(), name -> {
+            OwnJob added = new OwnJob(name, declaration);
+            added.delayed = declare.initialDelayMillis() != 0;
+            added.readyAt = now + declare.initialDelayMillis();
+            added.readyAtWall = wall() + declare.initialDelayMillis();
+            return added;
+        });
+        job.timeoutMillis = declare.timeoutMillis();
         if (!job.declaration.equals(declaration)) {
             job.declaration = declaration;
             job.said = false;
@@ -78,6 +115,44 @@ final class JobKeeper {
     /** Whether the application on this node has that job. */
     boolean has(String name) {
         return jobs.containsKey(name);
+    }
+
+    private long wall() {
+        return ports.wallMillis().getAsLong();
+    }
+
+    void turnOff(String name, boolean off) {
+        turnedOff.set(name, off, now);
+    }
+
+    /** Whether somebody has paused a job or turned it off, so that it needs no node. */
+    boolean isStopped(String name) {
+        JobState state = state(name);
+        return state != null && (state.control().off() || state.control().paused());
+    }
+
+    private @Nullable JobState state(String name) {
+        ScheduleEntry entry = book.entry(name);
+        return entry == null ? null : entry.state();
+    }
+
+    Answer operate(ScheduleCommand.Operate command) {
+        return new JobOperations(ports, book, claims).apply(command.job(), command.operation());
+    }
+
+    /** An entry has replaced one with that state. */
+    void replaced(ScheduleEntry entry, @Nullable JobState before) {
+        JobState state = entry.state();
+        replaced.remove(entry.name());
+        if (before == null || state == null) {
+            return;
+        }
+        if (entry.step() == 0 && !entry.writer().equals(ports.self())) {
+            replaced.put(entry.name(), before);
+        }
+        if (before.control().paused() && state.control().pauseChangedAt() == 0) {
+            outputs.accept(new PartOutput.Notify(new ScheduleNotice.PauseLost(entry.name(), entry.writer())));
+        }
     }
 
     void withdraw(String name) {
@@ -120,13 +195,64 @@ final class JobKeeper {
 
     /** Reviews a job: takes part in its group, and runs it if it is due here. */
     void review(String name) {
-        progress.settle(book.entry(name));
+        restore(name);
+        progress.settle(name);
         OwnJob job = jobs.get(name);
-        if (job != null && !retiring && !suspended) {
+        if (job == null) {
+            turnedOff.review(name, now);
+        } else if (!retiring && !suspended && isReady(job)) {
             takePart(job);
             if (job.held) {
+                keepOn(name);
                 progress.lookAfter(job);
+            } else if (job.entered) {
+                progress.assist(job);
             }
+        }
+    }
+
+    /** Puts back the progress that the writer of a new revision had not heard of. */
+    private void restore(String name) {
+        JobState before = replaced.remove(name);
+        ScheduleEntry entry = book.entry(name);
+        JobState state = entry == null ? null : entry.state();
+        JobState restored = before == null || state == null ? null : Redefinition.restoredJob(before, state, wall());
+        if (entry != null && restored != null) {
+            book.progress(entry, restored);
+        }
+    }
+
+    /** A node that could not see this one has marked the job as off. */
+    private void keepOn(String name) {
+        ScheduleEntry entry = book.entry(name);
+        JobState state = entry == null ? null : entry.state();
+        if (entry != null && state != null && state.control().off() && book.isSynchronized()) {
+            book.progress(entry, state.with(state.control().withOff(false)));
+        }
+    }
+
+    /** During its initial delay this node is among those that have the job, but takes no seat. */
+    private boolean isReady(OwnJob job) {
+        if (!job.delayed) {
+            return true;
+        }
+        long left = Math.min(job.readyAt - now, job.readyAtWall - wall());
+        if (left <= 0) {
+            job.delayed = false;
+            abstain(job, 0);
+            return true;
+        }
+        if (!job.entered) {
+            enter(job);
+            abstain(job, job.readyAt - now);
+        }
+        agenda.add(job.name, now + Math.min(left, CHECK_MILLIS));
+        return false;
+    }
+
+    private void abstain(OwnJob job, long millis) {
+        if (job.entered && !job.held) {
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(NAMES.group(job.name), millis)));
         }
     }
 
@@ -134,8 +260,13 @@ final class JobKeeper {
         ScheduleEntry entry = book.entry(job.name);
         JobState state = entry == null ? null : entry.state();
         boolean same = state == null || state.declaration().equals(job.declaration);
-        if (state != null && !same && !job.said) {
+        if (entry != null && !same && job.said && now < job.insistUntil && isOutdated(job, entry.writer())) {
+            job.said = false;
+            job.insisted = true;
+        }
+        if (state != null && (!same || state.control().off()) && !job.said) {
             if (book.isSynchronized()) {
+                job.insistUntil = job.insisted ? Long.MIN_VALUE : now + INSIST_MILLIS;
                 redeclare(job, state);
                 same = true;
             } else {
@@ -145,10 +276,27 @@ final class JobKeeper {
         job.said |= state != null && same && book.isSynchronized();
         if (state == null || same || !job.said) {
             job.aloneSince = Long.MAX_VALUE;
+            job.sawOthers = false;
             enter(job);
         } else {
             giveWay(job, state);
         }
+    }
+
+    /** A node of e3651f1 that has never had a peer answers the first other definition with its own. */
+    private boolean isOutdated(OwnJob job, NodeId writer) {
+        List<Participant> nodes = claims.group(NAMES.group(job.name)).participants();
+        return isStartedEarlier(writer)
+                && nodes.stream()
+                        .filter(other -> !other.node().equals(ports.self()))
+                        .allMatch(other -> other.node().equals(writer)
+                                ? Failover.isEarlierRelease(other)
+                                : !Failover.isEarlierRelease(other) || isStartedEarlier(other.node()));
+    }
+
+    private boolean isStartedEarlier(NodeId node) {
+        Standing standing = ports.roster().apply(node);
+        return standing != null && standing.incarnation() < ports.incarnation();
     }
 
     /** Another node has written a later definition. The nodes that have it run the job, as long as there are any. */
@@ -157,21 +305,27 @@ final class JobKeeper {
         boolean others = claims.group(NAMES.group(job.name)).participants().stream()
                 .anyMatch(other -> !other.node().equals(ports.self()));
         if (others) {
+            job.sawOthers = true;
             job.aloneSince = Long.MAX_VALUE;
         } else if (job.aloneSince == Long.MAX_VALUE) {
             job.aloneSince = now;
-        } else if (now - job.aloneSince >= ALONE_MILLIS && book.isSynchronized()) {
+        } else if (now - job.aloneSince >= (job.sawOthers ? LEFT_ALONE_MILLIS : ALONE_MILLIS)
+                && book.isSynchronized()) {
             redeclare(job, state);
             enter(job);
             return;
         }
-        agenda.add(job.name, now + ALONE_MILLIS);
+        agenda.add(job.name, now + CHECK_MILLIS);
     }
 
     private void redeclare(OwnJob job, JobState state) {
         job.said = true;
+        JobState declared = Redefinition.declared(state, job.declaration, wall());
         book.declare(
-                job.name, state.declared(job.declaration, ports.wallMillis().getAsLong()));
+                job.name,
+                state.control().off()
+                        ? Redefinition.fromNow(declared.with(declared.control().withOff(false)), wall())
+                        : declared);
     }
 
     private void enter(OwnJob job) {
@@ -198,11 +352,16 @@ final class JobKeeper {
     }
 
     /** Tells the client what to do for jobs. */
-    private final class Notices implements Progress.Calls {
+    private final class Notices implements TaskCalls {
 
         @Override
         public void ask(Task job, long after, long wallMillis) {
-            tell(new ScheduleNotice.Asked(job.name, after, wallMillis));
+            JobState state = state(job.name);
+            tell(new ScheduleNotice.Asked(
+                    job.name,
+                    after,
+                    wallMillis,
+                    state == null || after == 0 ? null : state.control().former()));
         }
 
         @Override
@@ -211,8 +370,8 @@ final class JobKeeper {
         }
 
         @Override
-        public void interrupt(String job) {
-            tell(new ScheduleNotice.Interrupt(job));
+        public void intervene(String job, Intervention intervention) {
+            tell(new ScheduleNotice.Intervene(job, intervention));
         }
 
         private void tell(ScheduleNotice notice) {

@@ -12,9 +12,10 @@ final class JobMeters {
     private static final String PREFIX = "barrel.p2p.schedule.";
 
     private final Supplier<List<JobStatus>> jobs;
-    private final RunMeters runs = new RunMeters(PREFIX, "Runs of jobs on this node");
+    private final RunMeters runs;
 
-    JobMeters(Supplier<List<JobStatus>> jobs) {
+    JobMeters(Supplier<List<JobStatus>> jobs, ActiveRuns active) {
+        this.runs = new RunMeters(PREFIX, "Runs of jobs on this node", active);
         this.jobs = jobs;
     }
 
@@ -40,9 +41,21 @@ final class JobMeters {
     private enum Condition {
         OK,
         FAILING,
-        UNATTENDED;
+        UNATTENDED,
+        OVERRUNNING,
+        PAUSED,
+        OFF;
 
         static Condition of(JobStatus job) {
+            if (job.isOverrunning()) {
+                return OVERRUNNING;
+            }
+            if (job.isOff()) {
+                return OFF;
+            }
+            if (job.pausedSince().isPresent()) {
+                return PAUSED;
+            }
             if (job.nodes().isEmpty()) {
                 return UNATTENDED;
             }

@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** The options of a job. Immutable; made by {@link #builder()}. */
 public final class JobOptions {
 
+    // Before DEFAULT, which is checked against it.
+    private static final Duration LONGEST_INITIAL_DELAY = Duration.ofDays(1);
+
     /** Of missed ticks only the last one runs, however late; each occurrence is tried up to 10 times. */
     public static final JobOptions DEFAULT = builder().build();
 
@@ -19,11 +22,15 @@ public final class JobOptions {
     private final Missed missed;
     private final @Nullable Duration notLaterThan;
     private final int attempts;
+    private final @Nullable Duration timeout;
+    private final Duration initialDelay;
 
     private JobOptions(Builder from) {
         this.missed = from.missed;
         this.notLaterThan = from.notLaterThan;
         this.attempts = from.attempts;
+        this.timeout = from.timeout;
+        this.initialDelay = from.initialDelay;
     }
 
     /** Starts with the defaults. */
@@ -46,23 +53,40 @@ public final class JobOptions {
         return attempts;
     }
 
+    /** How long an attempt may take before it is interrupted and counts as failed; null for any time. */
+    public @Nullable Duration timeout() {
+        return timeout;
+    }
+
+    long timeoutMillis() {
+        return timeout == null ? 0 : timeout.toMillis();
+    }
+
+    /** How long after its start a node begins no run of the job. */
+    public Duration initialDelay() {
+        return initialDelay;
+    }
+
     @Override
     public boolean equals(@Nullable Object object) {
         return object instanceof JobOptions other
                 && missed == other.missed
                 && Objects.equals(notLaterThan, other.notLaterThan)
-                && attempts == other.attempts;
+                && attempts == other.attempts
+                && Objects.equals(timeout, other.timeout)
+                && initialDelay.equals(other.initialDelay);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(missed, notLaterThan, attempts);
+        return Objects.hash(missed, notLaterThan, attempts, timeout, initialDelay);
     }
 
     @Override
     public String toString() {
         return "missed: " + missed + ", not later than: " + (notLaterThan == null ? "any time" : notLaterThan)
-                + ", attempts: " + attempts;
+                + ", attempts: " + attempts + (timeout == null ? "" : ", timeout: " + timeout)
+                + (initialDelay.isZero() ? "" : ", initial delay: " + initialDelay);
     }
 
     /** Makes {@link JobOptions}. For one thread. */
@@ -71,6 +95,8 @@ public final class JobOptions {
         private Missed missed = Missed.ONCE;
         private @Nullable Duration notLaterThan;
         private int attempts = 10;
+        private @Nullable Duration timeout;
+        private Duration initialDelay = Duration.ZERO;
 
         private Builder() {}
 
@@ -96,6 +122,25 @@ public final class JobOptions {
         }
 
         /**
+         * Sets {@link JobOptions#timeout}, 1 s to 3,650 days; none if null or not set. A run that has not ended 10 s after
+         * the interrupt is abandoned: other nodes go on with the job beside it. Each node applies its own value.
+         */
+        public Builder timeout(@Nullable Duration timeout) {
+            this.timeout = timeout;
+            return this;
+        }
+
+        /**
+         * Sets {@link JobOptions#initialDelay}, 0 to 1 day; 0 if not set. It counts from the start of the node, or from when
+         * the job is scheduled if that is later. Other nodes run the job meanwhile; if none can, its ticks are missed
+         * ticks. Each node applies its own value.
+         */
+        public Builder initialDelay(Duration initialDelay) {
+            this.initialDelay = initialDelay;
+            return this;
+        }
+
+        /**
          * Creates the options.
          *
          * @throws IllegalArgumentException if a value is out of bounds; the message says which
@@ -108,6 +153,12 @@ public final class JobOptions {
             if (notLaterThan != null && (notLaterThan.compareTo(SHORTEST) < 0 || notLaterThan.compareTo(LONGEST) > 0)) {
                 throw new IllegalArgumentException(
                         "notLaterThan must be from 1 s to 3,650 days, found " + notLaterThan);
+            }
+            if (timeout != null && (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0)) {
+                throw new IllegalArgumentException("timeout must be from 1 s to 3,650 days, found " + timeout);
+            }
+            if (initialDelay.isNegative() || initialDelay.compareTo(LONGEST_INITIAL_DELAY) > 0) {
+                throw new IllegalArgumentException("initialDelay must be from 0 to 1 day, found " + initialDelay);
             }
             return new JobOptions(this);
         }

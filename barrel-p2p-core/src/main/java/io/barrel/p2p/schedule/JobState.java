@@ -1,5 +1,6 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param missedEver how many ticks were left out altogether
  * @param last the last run that ended; null if there is none
  * @param failure the last run that failed; null if there is none
+ * @param control what operators and deployments have changed
+ * @param attempt details of the attempt that runs or is next
  */
 record JobState(
         Declaration declaration,
@@ -22,7 +25,9 @@ record JobState(
         long notBefore,
         long missedEver,
         @Nullable JobRun last,
-        @Nullable JobRun failure) {
+        @Nullable JobRun failure,
+        Control control,
+        Attempt attempt) {
 
     /** An occurrence is given up after this many nodes have died while they ran it: the job itself may be the cause. */
     static final int MOST_DEATHS = 3;
@@ -34,6 +39,25 @@ record JobState(
     static final long LAST_RETRY_MILLIS = 600_000;
 
     private static final int MOST_DOUBLINGS = 20;
+
+    /** A run is not reported before this time, however close its ticks are. */
+    private static final long SHORTEST_LIMIT_MILLIS = 5_000;
+
+    /** A run that no tick follows is reported after this time. */
+    private static final long LIMIT_WITHOUT_TICK_MILLIS = 60_000;
+
+    /** A state with nothing but what e3651f1 knows. */
+    JobState(
+            Declaration declaration,
+            long previous,
+            Turn turn,
+            @Nullable Runner runner,
+            long notBefore,
+            long missedEver,
+            @Nullable JobRun last,
+            @Nullable JobRun failure) {
+        this(declaration, previous, turn, runner, notBefore, missedEver, last, failure, Control.NONE, Attempt.NONE);
+    }
 
     /** The state of a new job. */
     static JobState begin(Declaration declaration) {
@@ -63,7 +87,40 @@ record JobState(
 
     /** The same state without what the handlers of a reminder get. */
     JobState withoutPayload() {
-        return new JobState(declaration.withoutPayload(), previous, turn, runner, notBefore, missedEver, last, failure);
+        return with(declaration.withoutPayload());
+    }
+
+    JobState with(Declaration other) {
+        return new JobState(other, previous, turn, runner, notBefore, missedEver, last, failure, control, attempt);
+    }
+
+    JobState with(Control other) {
+        return new JobState(declaration, previous, turn, runner, notBefore, missedEver, last, failure, other, attempt);
+    }
+
+    JobState with(long newPrevious, Turn newTurn) {
+        return new JobState(
+                declaration, newPrevious, newTurn, runner, notBefore, missedEver, last, failure, control, attempt);
+    }
+
+    /** The present occurrence waits for an attempt. */
+    JobState retried(long newNotBefore, Attempt next) {
+        return new JobState(declaration, previous, turn, null, newNotBefore, missedEver, last, failure, control, next);
+    }
+
+    /** An operator wants the run interrupted. */
+    JobState interrupted() {
+        return new JobState(
+                declaration,
+                previous,
+                turn,
+                runner,
+                notBefore,
+                missedEver,
+                last,
+                failure,
+                control,
+                attempt.interrupted());
     }
 
     /** Whether a reminder does not come again. */
@@ -99,7 +156,7 @@ record JobState(
         } else {
             next = Turn.of(now, turn.scheduledFor(), turn.missed());
         }
-        return new JobState(declaration, previous, next, null, now, missedEver, last, failure);
+        return with(previous, next).retried(now, Attempt.NONE);
     }
 
     /** Whether it is too late to run an occurrence of that time. */
@@ -112,9 +169,51 @@ record JobState(
         return runner == null && notBefore != 0;
     }
 
+    /** Whether the occurrence runs, or is to run again. */
+    boolean isBegun() {
+        return runner != null || notBefore != 0;
+    }
+
+    /** Whether a pause keeps the next attempt from beginning. */
+    boolean isHeldBack() {
+        return control.paused() && (control.requested() == 0 || control.requested() != turn.scheduledFor());
+    }
+
+    /** The node on which the last attempt failed, if the occurrence waits for another one; otherwise null. */
+    @Nullable
+    NodeId failedAt() {
+        return isToRunAgain()
+                        && last != null
+                        && last.error().isPresent()
+                        && !last.isGivenUp()
+                        && last.attempt() == turn.attempt()
+                        && last.scheduledFor().toEpochMilli() == turn.scheduledFor()
+                ? last.node()
+                : null;
+    }
+
+    /** How long the run that is under way may take: its timeout, or else the time from its tick to the next. */
+    long limitMillis() {
+        if (attempt.timeoutMillis() != 0) {
+            return attempt.timeoutMillis();
+        }
+        long period = turn.following() - turn.scheduledFor();
+        return period > 0 && control.requested() != turn.scheduledFor()
+                ? Math.max(period, SHORTEST_LIMIT_MILLIS)
+                : Math.max(Math.max(period, FixedDelay.millis(declaration.recurrence())), LIMIT_WITHOUT_TICK_MILLIS);
+    }
+
+    /** Whether a run is under way and takes longer than {@link #limitMillis}. */
+    boolean isOverrunning(long now) {
+        return runner != null && now - runner.since() > limitMillis();
+    }
+
     /** When the job is to run next, if it does not run now; 0 if that is not known, or never. */
     long due() {
-        return isToRunAgain() ? notBefore : turn.scheduledFor();
+        if (!isToRunAgain()) {
+            return turn.scheduledFor();
+        }
+        return attempt.assignee() != null && attempt.assignedFor() != 0 ? attempt.assignedFor() : notBefore;
     }
 
     /** When it runs next after a run that is under way, if any; 0 if that is not known, or never. */
@@ -154,38 +253,43 @@ record JobState(
         return last == null ? 0 : Math.min(previous, last.scheduledFor().toEpochMilli());
     }
 
-    /**
-     * The definition has changed. A new recurrence counts from now on; an occurrence that was begun is finished first.
-     */
-    JobState declared(Declaration other, long now) {
-        if (other.recurrence().equals(declaration.recurrence())) {
-            return new JobState(other, previous, turn, runner, notBefore, missedEver, last, failure);
-        }
-        // An occurrence that was put back has no attempt any more, but is to run again.
-        boolean begun = runner != null || isToRunAgain();
-        Turn next = begun
-                ? new Turn(turn.scheduledFor(), 0, turn.attempt(), turn.deaths(), turn.missed())
-                : Turn.of(0, 0, turn.missed());
-        return new JobState(other, Plan.before(now), next, runner, notBefore, missedEver, last, failure);
-    }
-
     /** The next occurrence is known. */
     JobState planned(Plan plan) {
         int missed = turn.missed() + plan.missed();
         Turn next =
                 plan.run() == 0 ? Turn.of(plan.following(), 0, missed) : Turn.of(plan.run(), plan.following(), missed);
-        return new JobState(declaration, plan.previous(), next, null, 0, missedEver + plan.missed(), last, failure);
+        return new JobState(
+                declaration,
+                plan.previous(),
+                next,
+                null,
+                0,
+                missedEver + plan.missed(),
+                last,
+                failure,
+                control.reached(plan.previous()),
+                Attempt.NONE);
     }
 
-    /** A node has begun to run it. */
-    JobState begun(Runner by) {
+    /** A node has begun to run it, with that timeout; 0 for none. */
+    JobState begun(Runner by, long timeoutMillis) {
         Turn begun = new Turn(turn.scheduledFor(), turn.following(), turn.attempt() + 1, turn.deaths(), turn.missed());
-        return new JobState(declaration, previous, begun, by, 0, missedEver, last, failure);
+        return new JobState(
+                declaration,
+                previous,
+                begun,
+                by,
+                0,
+                missedEver,
+                last,
+                failure,
+                control,
+                Attempt.running(timeoutMillis));
     }
 
     /** The node that runs it has taken a new incarnation. */
     JobState runBy(Runner by) {
-        return new JobState(declaration, previous, turn, by, 0, missedEver, last, failure);
+        return new JobState(declaration, previous, turn, by, 0, missedEver, last, failure, control, attempt);
     }
 
     /** The run has ended. */
@@ -222,20 +326,27 @@ record JobState(
     }
 
     private JobState next(JobRun newLast, @Nullable JobRun newFailure) {
+        long reached = Math.max(previous, turn.scheduledFor());
+        if (turn.following() == 0 && FixedDelay.isOne(declaration.recurrence())) {
+            reached = Math.max(reached, newLast.endedAt());
+        }
         return new JobState(
                 declaration,
-                Math.max(previous, turn.scheduledFor()),
+                reached,
                 Turn.of(turn.following(), 0, 0),
                 null,
                 0,
                 missedEver,
                 newLast,
-                newFailure);
+                newFailure,
+                control.withRequested(0).reached(reached),
+                Attempt.NONE);
     }
 
     private JobState again(int attempt, int deaths, long at, @Nullable JobRun newLast, @Nullable JobRun newFailure) {
         Turn same = new Turn(turn.scheduledFor(), turn.following(), attempt, deaths, turn.missed());
-        return new JobState(declaration, previous, same, null, at, missedEver, newLast, newFailure);
+        return new JobState(
+                declaration, previous, same, null, at, missedEver, newLast, newFailure, control, Attempt.NONE);
     }
 
     private long retryMillis() {

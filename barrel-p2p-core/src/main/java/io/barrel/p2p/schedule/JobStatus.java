@@ -1,6 +1,7 @@
 package io.barrel.p2p.schedule;
 
 import com.google.protobuf.ByteString;
+import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -12,9 +13,11 @@ public final class JobStatus {
     private final String name;
     private final JobState state;
     private final ByteString runs;
-    private final List<NodeId> nodes;
+    private final List<Participant> nodes;
+    private final boolean overrunning;
 
-    JobStatus(String name, JobState state, ByteString runs, List<NodeId> nodes) {
+    JobStatus(String name, JobState state, ByteString runs, List<Participant> nodes, boolean overrunning) {
+        this.overrunning = overrunning;
         this.name = name;
         this.state = state;
         this.runs = runs;
@@ -36,7 +39,37 @@ public final class JobStatus {
      * days.
      */
     public List<NodeId> nodes() {
-        return nodes;
+        return nodes.stream().map(Participant::node).toList();
+    }
+
+    /**
+     * Whether a run takes longer than its timeout, or without one, than the time from its tick to the next (at least 5 s; a
+     * minute if no tick follows). On the node where it is, also whether a run ignores its interrupt.
+     */
+    public boolean isOverrunning() {
+        return overrunning;
+    }
+
+    /** When an operator paused the job; empty if it is not paused. */
+    public Optional<Instant> pausedSince() {
+        Control control = state.control();
+        return control.paused() ? Optional.of(Instant.ofEpochMilli(control.pauseChangedAt())) : Optional.empty();
+    }
+
+    /**
+     * The nodes of the release e3651f1 that have got the job since it was paused. When one of them becomes responsible for
+     * it, the pause ends. Empty if the job is not paused.
+     */
+    public List<NodeId> pauseIgnoredBy() {
+        return nodes.stream()
+                .filter(node -> state.control().paused() && Failover.isEarlierRelease(node))
+                .map(Participant::node)
+                .toList();
+    }
+
+    /** Whether the job is {@linkplain Schedules#turnOff turned off} on all nodes. */
+    public boolean isOff() {
+        return state.control().off() && nodes.isEmpty();
     }
 
     /** The node on which the job runs at the moment; empty if it does not run. */
@@ -46,10 +79,11 @@ public final class JobStatus {
 
     /**
      * When the job runs next: at its next tick, or earlier if another attempt is due. Empty if it will not run again,
-     * and for a moment after its recurrence has changed.
+     * is paused or off, and for a moment after its recurrence has changed.
      */
     public Optional<Instant> next() {
-        long next = state.next();
+        boolean paused = state.isHeldBack() || (state.control().paused() && state.runner() != null);
+        long next = paused || isOff() ? 0 : state.next();
         return next == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
     }
 

@@ -14,6 +14,23 @@ final class OwnJob extends Task {
     /** Since when no node takes part in the group; {@link Long#MAX_VALUE} if one does. */
     long aloneSince = Long.MAX_VALUE;
 
+    /** Whether other nodes have taken part since this one gave way to their definition. */
+    boolean sawOthers;
+
+    /** Until when this node writes its definition once more if a node that was started earlier replaces it. */
+    long insistUntil = Long.MIN_VALUE;
+
+    /** Whether it has done that. */
+    boolean insisted;
+
+    /** Whether the initial delay lasts. */
+    boolean delayed;
+
+    /** When it ends, by the monotonic clock and by the wall clock. The earlier counts: a test kit sets only the latter. */
+    long readyAt;
+
+    long readyAtWall;
+
     OwnJob(String name, Declaration declaration) {
         super(name, declaration);
     }

@@ -15,6 +15,9 @@ final class OwnRuns {
     private final Threads threads;
     private final Map<String, OwnRun> last = new HashMap<>();
     private final Set<String> reserved = new HashSet<>();
+    /** Runs that count as ended, though their threads have not returned. */
+    private final Set<String> abandoned = new HashSet<>();
+
     private int underWay;
 
     /**
@@ -36,7 +39,32 @@ final class OwnRuns {
 
     /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
     boolean hasRoomFor(String job) {
-        return free() + (reserved.contains(job) ? 1 : 0) > 0 && !isUnderWay(job);
+        return free() + (reserved.contains(job) ? 1 : 0) > 0 && !hasThread(job);
+    }
+
+    /** Whether a thread of this node is in a job, even for a run that was abandoned. */
+    boolean hasThread(String job) {
+        return isUnderWay(job) || abandoned.contains(job);
+    }
+
+    /** Whether a job cannot begin until a run returns that ignores its interrupt. */
+    boolean isBlocked(String job) {
+        return abandoned.contains(job) || threads.areAllAbandoned();
+    }
+
+    /** Whether no thread is in any job. */
+    boolean isIdle() {
+        return underWay == 0 && abandoned.isEmpty();
+    }
+
+    /** Ends a run that is under way, but keeps its thread taken until {@link #end}. */
+    void abandon(String job, Result result) {
+        OwnRun run = last.get(job);
+        if (run != null && end(job, run.scheduledFor(), run.attempt(), result)) {
+            abandoned.add(job);
+            threads.take();
+            threads.abandoned(1);
+        }
     }
 
     /** How many more can begin. */
@@ -80,6 +108,11 @@ final class OwnRuns {
 
     /** Records the end of a run. Returns false if that run was not under way. */
     boolean end(String job, long scheduledFor, int attempt, Result result) {
+        if (abandoned.remove(job)) {
+            threads.release();
+            threads.abandoned(-1);
+            return false;
+        }
         OwnRun run = last.get(job);
         if (run == null || run.result() != null || !run.is(scheduledFor, attempt)) {
             return false;

@@ -3,7 +3,6 @@ package io.barrel.p2p.schedule;
 import io.barrel.p2p.claim.Pulse;
 import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.PartPorts;
-import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.schedule.OwnRuns.OwnRun;
 import io.barrel.p2p.schedule.Task.Question;
 import java.util.Iterator;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs jobs or reminders whose seats this node holds: begins the occurrences that are due, and runs again what other
- * nodes did not finish. On the loop.
+ * nodes did not finish. Without the seat, it begins the attempts that are assigned to this node. On the loop.
  */
 final class Progress {
 
@@ -24,40 +23,18 @@ final class Progress {
     /** The time until the next review if others may be about to tell something new. */
     static final long SOON_MILLIS = 250;
 
-    /** How long to wait after a node has taken a new incarnation: its runs may become known later than that. */
-    private static final long OUTDATED_MILLIS = 2_000;
-
-    /** How long to wait for the end of a run if the roster does not know its node. */
-    private static final long UNKNOWN_MILLIS = 60_000;
-
     private final PartPorts ports;
     private final long maxSkewMillis;
     private final TaskBook book;
     private final Pulse pulse;
     private final OwnRuns runs;
     private final Agenda<String> agenda;
-    private final Calls calls;
+    private final TaskCalls calls;
+    private final Failover failover;
+    private final Watchdog watchdog;
     private final Set<String> waiting = new LinkedHashSet<>();
     private long incarnation;
     private long now;
-
-    /** What the application is asked to do. */
-    interface Calls {
-
-        /**
-         * Work out what follows, and answer with {@link Progress#planned}, now or later.
-         *
-         * @param after the last tick that is finished, as in {@link Plan#of}
-         * @param wallMillis the time of the wall clock
-         */
-        void ask(Task task, long after, long wallMillis);
-
-        /** Run an occurrence. All nodes have been told that it runs here. */
-        void run(Task task, Turn turn);
-
-        /** Interrupt a run that is under way. */
-        void interrupt(String name);
-    }
 
     Progress(
             PartPorts ports,
@@ -66,7 +43,8 @@ final class Progress {
             Pulse pulse,
             OwnRuns runs,
             Agenda<String> agenda,
-            Calls calls) {
+            Failover failover,
+            TaskCalls calls) {
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
         this.book = book;
@@ -74,6 +52,8 @@ final class Progress {
         this.runs = runs;
         this.agenda = agenda;
         this.calls = calls;
+        this.failover = failover;
+        this.watchdog = new Watchdog(agenda);
         this.incarnation = ports.incarnation();
     }
 
@@ -105,7 +85,7 @@ final class Progress {
 
     /** Interrupts all runs of this node. */
     void interrupt() {
-        runs.jobs().forEach(calls::interrupt);
+        runs.jobs().forEach(name -> calls.intervene(name, Intervention.STOP));
     }
 
     /** Stops waiting for the runs of this node, which other nodes repeat. */
@@ -114,7 +94,7 @@ final class Progress {
             OwnRun run = runs.last(name);
             if (run != null) {
                 runs.end(name, run.scheduledFor(), run.attempt(), Result.PUT_BACK);
-                settle(book.entry(name));
+                settle(name);
             }
         }
     }
@@ -139,7 +119,7 @@ final class Progress {
         Iterator<String> next = waiting.iterator();
         while (taken.size() < runs.free() && next.hasNext()) {
             String name = next.next();
-            if (!runs.isUnderWay(name)) {
+            if (!runs.hasThread(name)) {
                 taken.add(name);
                 next.remove();
             }
@@ -147,20 +127,61 @@ final class Progress {
         return taken;
     }
 
-    /** If an entry says that this node runs something but it does not, corrects the entry. */
-    void settle(@Nullable ScheduleEntry entry) {
+    /** Watches the run of this node. If the entry says that this node runs something but it does not, corrects it. */
+    void settle(String name) {
+        ScheduleEntry entry = book.entry(name);
         JobState state = entry == null ? null : entry.state();
         Runner runner = state == null ? null : state.runner();
-        if (entry == null || state == null || runner == null || !runner.is(ports.self(), incarnation)) {
+        boolean isOwn = runner != null && runner.is(ports.self(), incarnation);
+        supervise(name, isOwn && state != null && state.attempt().interrupt());
+        if (entry == null || state == null || runner == null || !isOwn) {
             return;
         }
         Turn turn = state.turn();
-        OwnRun run = runs.last(entry.name());
+        OwnRun run = runs.last(name);
         Result result = run != null && run.is(turn.scheduledFor(), turn.attempt()) ? run.result() : Result.PUT_BACK;
         if (result == null) {
             keep(entry, state);
         } else {
-            book.progress(entry, state.ended(runner, result, wall()));
+            book.progress(entry, failover.afterOwnRun(name, state.ended(runner, result, wall())));
+        }
+    }
+
+    private void supervise(String name, boolean interruptRequested) {
+        if (!runs.isUnderWay(name)) {
+            watchdog.end(name);
+        }
+        Intervention next = watchdog.check(name, interruptRequested, now);
+        if (next != null) {
+            calls.intervene(name, next);
+            if (next.kind() == Intervention.Kind.ABANDON) {
+                runs.abandon(name, next.result());
+                watchdog.end(name);
+            }
+        }
+    }
+
+    /** Begins an attempt that is assigned to this node. Called while this node takes part, without the seat. */
+    void assist(Task task) {
+        ScheduleEntry entry = book.entry(task.name);
+        JobState state = entry == null ? null : entry.state();
+        if (state == null || !state.isToRunAgain() || state.isHeldBack()) {
+            return;
+        }
+        long wall = wall();
+        JobState adopted = book.isSynchronized() ? failover.adopted(task.name, state, wall) : null;
+        if (adopted != null) {
+            write(task.name, adopted);
+        } else if (!failover.isAssignedHere(state, wall) || runs.isBlocked(task.name)) {
+            // It is up to the holder of the seat.
+        } else if (state.due() > wall || !book.isSynchronized()) {
+            agenda.add(task.name, now + (state.due() > wall ? Math.min(LOOK_MILLIS, state.due() - wall) : SOON_MILLIS));
+        } else if (hasRoom(task)) {
+            runAgain(task, state);
+        } else if (wall < Failover.extendAt(state)) {
+            agenda.add(task.name, now + Failover.extendAt(state) - wall);
+        } else {
+            write(task.name, Objects.requireNonNullElse(Failover.extended(state, wall), state));
         }
     }
 
@@ -195,13 +216,10 @@ final class Progress {
         long wall = wall();
         long after = Math.max(state.previous(), book.reached(task.name));
         long due = state.due();
-        if (state.isToRunAgain()) {
-            // If the time is later than any retry can be, the clock that set it was ahead.
-            if (due > wall && due - wall <= JobState.LAST_RETRY_MILLIS + maxSkewMillis) {
-                agenda.add(task.name, now + Math.min(LOOK_MILLIS, due - wall));
-            } else {
-                runAgain(task, state);
-            }
+        if (state.isHeldBack()) {
+            // An operator has paused it.
+        } else if (state.isToRunAgain()) {
+            awaitAttempt(task, state, wall);
         } else if (after > wall + maxSkewMillis) {
             ask(task, 0);
         } else if (due <= after) {
@@ -210,15 +228,29 @@ final class Progress {
             agenda.add(task.name, now + Math.min(LOOK_MILLIS, due - wall));
         } else if (isAsked(task)) {
             agenda.add(task.name, now + LOOK_MILLIS);
+        } else if (passedOn(task, state) != null) {
+            ask(task, after);
         } else if (hasRoom(task)) {
             runs.reserve(task.name);
             ask(task, after);
         }
     }
 
+    private void awaitAttempt(Task task, JobState state, long wall) {
+        long due = failover.isLeftToAnother(task.name, state) ? state.notBefore() : state.due();
+        // If the time is later than any retry can be, the clock that set it was ahead.
+        if (due > wall && state.due() - wall <= JobState.LAST_RETRY_MILLIS + maxSkewMillis) {
+            agenda.add(task.name, now + Math.min(LOOK_MILLIS, due - wall));
+        } else if (failover.yields(task.name, state, wall)) {
+            agenda.add(task.name, now + JobState.FIRST_RETRY_MILLIS);
+        } else {
+            runAgain(task, state);
+        }
+    }
+
     /** Another node runs the task. Waits until the run ends or its node is gone. */
     private void watch(Task task, JobState state, Runner runner) {
-        long grace = grace(runner);
+        long grace = runner.graceMillis(ports, incarnation);
         if (grace == Long.MAX_VALUE) {
             task.missingSince = Long.MAX_VALUE;
             agenda.add(task.name, now + LOOK_MILLIS);
@@ -231,33 +263,24 @@ final class Progress {
             return;
         }
         JobState orphaned = state.orphaned(runner, wall());
-        if (orphaned.isToRunAgain()) {
+        if (orphaned.isToRunAgain() && !orphaned.isHeldBack()) {
             runAgain(task, orphaned);
         } else {
             write(task.name, orphaned);
         }
     }
 
-    /** How long to wait for the end of a run on that node; {@link Long#MAX_VALUE} if the node is alive. */
-    private long grace(Runner runner) {
-        Standing standing = runner.node().equals(ports.self())
-                ? new Standing(incarnation, true, false)
-                : ports.roster().apply(runner.node());
-        if (standing == null) {
-            return UNKNOWN_MILLIS;
-        }
-        if (!standing.present()) {
-            return 0;
-        }
-        return ports.clock().isLater(standing.incarnation(), runner.life()) ? OUTDATED_MILLIS : Long.MAX_VALUE;
-    }
-
     private void runAgain(Task task, JobState state) {
         if (state.isTooLate(state.turn().scheduledFor(), wall())) {
             write(task.name, state.givenUp(self(), "it is too late for another attempt", wall()));
-        } else if (hasRoom(task)) {
+        } else {
             begin(task, state);
         }
+    }
+
+    /** The state with the attempt for another node, if a run that ignores its interrupt is in the way here. */
+    private @Nullable JobState passedOn(Task task, JobState state) {
+        return runs.isBlocked(task.name) ? failover.passedOn(task.name, state, wall()) : null;
     }
 
     private Runner self() {
@@ -313,14 +336,23 @@ final class Progress {
                 // Nothing follows. The question stays open, so that it is not asked again at once, but in a minute.
                 task.question = question;
             }
-        } else if (state != null && hasRoom(task)) {
+        } else if (state != null) {
             begin(task, state.planned(plan));
         }
     }
 
     private void begin(Task task, JobState state) {
+        JobState elsewhere = passedOn(task, state);
+        if (elsewhere != null) {
+            write(task.name, elsewhere);
+            return;
+        }
+        if (!hasRoom(task)) {
+            return;
+        }
         task.missingSince = Long.MAX_VALUE;
-        JobState begun = state.begun(self());
+        JobState begun = state.begun(self(), task.timeoutMillis);
+        watchdog.begin(task.name, begun, now);
         Turn turn = begun.turn();
         runs.begin(task.name, turn.scheduledFor(), turn.attempt());
         write(task.name, begun);

@@ -34,4 +34,15 @@ public interface Recurrence {
     static Recurrence every(Duration interval) {
         return new Interval(interval);
     }
+
+    /**
+     * A pause between the end of one run and the beginning of the next, on whichever node. The first run of a new job
+     * begins at once, and no run is ever missed. For jobs only, not for reminders.
+     *
+     * @param delay 1 s to 3,650 days, in whole milliseconds
+     * @throws IllegalArgumentException if the delay is out of bounds
+     */
+    static Recurrence fixedDelay(Duration delay) {
+        return new FixedDelay(delay);
+    }
 }

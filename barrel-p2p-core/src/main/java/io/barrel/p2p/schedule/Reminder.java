@@ -124,6 +124,16 @@ public final class Reminder {
     }
 
     /**
+     * How long its handler may take before it is interrupted and the attempt counts as failed, 1 s to 3,650 days. If not
+     * set, the timeout of the handler applies, if it has one. See {@link JobOptions.Builder#timeout}.
+     *
+     * @throws IllegalArgumentException if the time is out of bounds
+     */
+    public Reminder timeout(Duration timeout) {
+        return with(builder -> builder.timeout(timeout));
+    }
+
+    /**
      * Has {@link Reminders#schedule} complete only when the reminder is on the disk of another node, too, so that it
      * survives the loss of this one. Takes a round trip and a write to disk there.
      */
@@ -135,7 +145,8 @@ public final class Reminder {
         JobOptions.Builder builder = JobOptions.builder()
                 .missed(options.missed())
                 .notLaterThan(options.notLaterThan())
-                .attempts(options.attempts());
+                .attempts(options.attempts())
+                .timeout(options.timeout());
         return new Reminder(at, in, recurrence, change.apply(builder).build(), payload, copied);
     }
 

@@ -10,8 +10,16 @@ sealed interface ReminderCommand extends Command {
     /** The topic of the reminder. */
     String topic();
 
-    /** This node has a handler for the topic. */
-    record Handle(String topic) implements ReminderCommand {}
+    /** This node has a handler for the topic, with a timeout for reminders without their own; 0 for none. */
+    record Handle(String topic, long timeoutMillis) implements ReminderCommand {
+
+        Handle(String topic) {
+            this(topic, 0);
+        }
+    }
+
+    /** Has the handler of a reminder interrupted, on whichever node it is at work. */
+    record Interrupt(String topic, String name) implements ReminderCommand {}
 
     /** The handler of this node for the topic was closed. */
     record Quit(String topic) implements ReminderCommand {}
@@ -58,6 +66,6 @@ sealed interface ReminderCommand extends Command {
     @Override
     default boolean mustBeTaken() {
         // The application learns what became of the others.
-        return !(this instanceof Set || this instanceof Cancel || this instanceof Hurry);
+        return !(this instanceof Set || this instanceof Cancel || this instanceof Hurry || this instanceof Interrupt);
     }
 }

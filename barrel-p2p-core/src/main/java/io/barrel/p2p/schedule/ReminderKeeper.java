@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +48,13 @@ final class ReminderKeeper {
     private boolean retiring;
     private boolean suspended;
 
-    /** The topics for which this node has a handler. */
-    private final Set<String> handled = new TreeSet<>();
+    /** The topics for which this node has a handler, and its timeout in milliseconds. */
+    private final Map<String, Long> handled = new TreeMap<>();
+
+    /** Progress that a new revision has replaced, to be put back at the next review. */
+    private final List<Restored> restored = new ArrayList<>();
+
+    private record Restored(ScheduleEntry entry, JobState state) {}
 
     ReminderKeeper(
             PartPorts ports,
@@ -110,12 +114,22 @@ final class ReminderKeeper {
     }
 
     /** Takes the latest entry of a reminder. */
-    void take(ScheduleEntry entry) {
-        ReminderTopic topic = topic(entry.topic());
+    void take(ScheduleEntry received) {
+        ReminderTopic topic = topic(received.topic());
+        ScheduleEntry entry = withTimeoutOf(topic.entries().entry(received.name()), received);
         JobState before = topic.entries().take(entry);
         JobState state = entry.state();
         pending += count(state) - count(before);
         topic.replaced(entry.name(), before, state);
+        if (before != null
+                && state != null
+                && entry.step() == 0
+                && !entry.writer().equals(ports.self())) {
+            JobState further = Redefinition.restoredReminder(before, state);
+            if (further != null) {
+                restored.add(new Restored(entry, further));
+            }
+        }
         JobRun ended = state == null
                 ? null
                 : state.endedSince(before, ports.wallMillis().getAsLong());
@@ -132,6 +146,27 @@ final class ReminderKeeper {
                     failure.attempt(),
                     failure.error().orElse("")));
         }
+    }
+
+    /** A node of e3651f1 drops the timeout when it writes progress. The next write of this node brings it back. */
+    private static ScheduleEntry withTimeoutOf(@Nullable ScheduleEntry held, ScheduleEntry entry) {
+        JobState before = held == null || held.revision() != entry.revision() ? null : held.state();
+        JobState state = entry.state();
+        if (before == null
+                || state == null
+                || count(state) == 0
+                || before.declaration().timeoutMillis() <= state.declaration().timeoutMillis()) {
+            return entry;
+        }
+        return new ScheduleEntry(
+                entry.topic(),
+                entry.name(),
+                entry.revision(),
+                entry.step(),
+                entry.writer(),
+                entry.forgottenFrom(),
+                entry.runs(),
+                state.with(state.declaration().withTimeout(before.declaration().timeoutMillis())));
     }
 
     /** 1 for a reminder that is to come or was given up, otherwise 0. */
@@ -198,7 +233,7 @@ final class ReminderKeeper {
         if (suspended) {
             topics.values().forEach(ReminderTopic::quit);
         } else if (!retiring) {
-            handled.forEach(name -> topic(name).handle());
+            handled.forEach((name, timeout) -> topic(name).handle(timeout));
         }
     }
 
@@ -230,16 +265,18 @@ final class ReminderKeeper {
             return room;
         }
         ReminderTopic topic = topic(command.topic());
-        if (command instanceof ReminderCommand.Handle) {
-            handled.add(command.topic());
+        if (command instanceof ReminderCommand.Handle handle) {
+            handled.put(command.topic(), handle.timeoutMillis());
             if (!retiring && !suspended) {
-                topic.handle();
+                topic.handle(handle.timeoutMillis());
             }
         } else if (command instanceof ReminderCommand.Quit) {
             handled.remove(command.topic());
             topic.quit();
         } else if (command instanceof ReminderCommand.Set set) {
-            topic.entries().declare(set.name(), set.state());
+            topic.entries().declare(set.name(), Redefinition.scheduled(view.get(set.topic(), set.name()), set.state()));
+        } else if (command instanceof ReminderCommand.Interrupt interrupt) {
+            return JobOperations.interrupt(topic.entries(), interrupt.name());
         } else if (command instanceof ReminderCommand.Cancel cancel) {
             return cancel(topic.entries(), cancel);
         } else if (command instanceof ReminderCommand.Hurry hurry) {
@@ -279,6 +316,13 @@ final class ReminderKeeper {
 
     /** Reviews the reminders that have changed or are due. Free threads go to the topics that have the fewest. */
     void review() {
+        for (Restored of : List.copyOf(restored)) {
+            Entries entries = topic(of.entry().topic()).entries();
+            if (of.entry().equals(entries.entry(of.entry().name()))) {
+                entries.progress(of.entry(), of.state());
+            }
+        }
+        restored.clear();
         int left = MOST_AT_ONCE;
         for (ReminderTopic topic : topics.values()) {
             left -= topic.review(left);
@@ -306,7 +350,7 @@ final class ReminderKeeper {
                     awaited.add(name);
                 }
             });
-            attendance.look(awaited, now).forEach(topic -> emit(new RemindersUnattended(topic)));
+            attendance.look(awaited, topic -> false, now).forEach(topic -> emit(new RemindersUnattended(topic)));
         }
     }
 

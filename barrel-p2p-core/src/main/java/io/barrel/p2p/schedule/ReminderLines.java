@@ -26,6 +26,7 @@ public final class ReminderLines implements EntryFormat {
     private static final String MISSED = "missed";
     private static final String NOT_LATER_THAN = "notLaterThan";
     private static final String ATTEMPTS = "attempts";
+    private static final String TIMEOUT = "timeout";
     private static final String ATTEMPTED = "attempted";
     private static final String RETRY_AT = "retryAt";
     private static final String FOLLOWING = "following";
@@ -42,6 +43,7 @@ public final class ReminderLines implements EntryFormat {
             MISSED,
             NOT_LATER_THAN,
             ATTEMPTS,
+            TIMEOUT,
             ATTEMPTED,
             RETRY_AT,
             FOLLOWING,
@@ -88,7 +90,7 @@ public final class ReminderLines implements EntryFormat {
         } else {
             write(state.declaration(), line.putTime(AT, state.turn().scheduledFor()));
             Runner runner = state.runner();
-            long retryAt = runner == null ? state.notBefore() : runner.since();
+            long retryAt = runner != null ? runner.since() : state.isToRunAgain() ? state.due() : 0;
             if (retryAt != 0) {
                 line.put(ATTEMPTED, state.turn().attempt())
                         .putTime(RETRY_AT, retryAt)
@@ -109,6 +111,9 @@ public final class ReminderLines implements EntryFormat {
             line.put(
                     NOT_LATER_THAN,
                     Duration.ofMillis(declaration.notLaterMillis()).toString());
+        }
+        if (declaration.timeoutMillis() != 0) {
+            line.put(TIMEOUT, Duration.ofMillis(declaration.timeoutMillis()).toString());
         }
         return line.put(MISSED, declaration.missed().name().toLowerCase(Locale.ROOT))
                 .put(ATTEMPTS, declaration.attempts());
@@ -161,7 +166,8 @@ public final class ReminderLines implements EntryFormat {
     private static Declaration declaration(JsonLine line) {
         JobOptions options = JobOptions.builder()
                 .missed(missed(line))
-                .notLaterThan(notLaterThan(line))
+                .notLaterThan(duration(line, NOT_LATER_THAN))
+                .timeout(duration(line, TIMEOUT))
                 .attempts(line.number(ATTEMPTS, MAX_COUNT, JobOptions.DEFAULT.attempts()))
                 .build();
         Duration notLaterThan = options.notLaterThan();
@@ -172,7 +178,8 @@ public final class ReminderLines implements EntryFormat {
                 options.attempts(),
                 line.hasBytes(PAYLOAD)
                         ? ByteString.copyFrom(line.bytes(PAYLOAD, 0, Reminder.MAX_PAYLOAD))
-                        : ByteString.EMPTY);
+                        : ByteString.EMPTY,
+                options.timeoutMillis());
     }
 
     /** Only intervals are checked: other kinds are known to the nodes that handle the topic. */
@@ -199,11 +206,11 @@ public final class ReminderLines implements EntryFormat {
         throw line.wrong(MISSED, "once, all or skip");
     }
 
-    private static @Nullable Duration notLaterThan(JsonLine line) {
+    private static @Nullable Duration duration(JsonLine line, String field) {
         try {
-            return line.has(NOT_LATER_THAN) ? Duration.parse(line.text(NOT_LATER_THAN)) : null;
+            return line.has(field) ? Duration.parse(line.text(field)) : null;
         } catch (DateTimeParseException e) {
-            throw line.wrong(NOT_LATER_THAN, "a duration of ISO 8601, such as PT6H");
+            throw line.wrong(field, "a duration of ISO 8601, such as PT6H");
         }
     }
 }

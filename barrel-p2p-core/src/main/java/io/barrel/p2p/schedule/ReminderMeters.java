@@ -12,7 +12,7 @@ final class ReminderMeters {
     private static final String PREFIX = "barrel.p2p.reminder.";
 
     private final ToLongFunction<Condition> count;
-    private final RunMeters runs = new RunMeters(PREFIX, "Calls of handlers of reminders on this node");
+    private final RunMeters runs;
 
     /** The state of a reminder, as the meter counts it. */
     enum Condition {
@@ -32,7 +32,8 @@ final class ReminderMeters {
         }
     }
 
-    ReminderMeters(ToLongFunction<Condition> count) {
+    ReminderMeters(ToLongFunction<Condition> count, ActiveRuns active) {
+        this.runs = new RunMeters(PREFIX, "Calls of handlers of reminders on this node", active);
         this.count = count;
     }
 

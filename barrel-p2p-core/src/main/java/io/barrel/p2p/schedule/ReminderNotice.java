@@ -17,6 +17,6 @@ sealed interface ReminderNotice extends PartNotice {
     /** Call the handler, then send {@link ReminderCommand.Ended}. */
     record Run(String topic, String name, Declaration declaration, Turn turn) implements ReminderNotice {}
 
-    /** Interrupt a handler that is under way. */
-    record Interrupt(String topic, String name) implements ReminderNotice {}
+    /** Do something about a handler that is under way. */
+    record Intervene(String topic, String name, Intervention intervention) implements ReminderNotice {}
 }

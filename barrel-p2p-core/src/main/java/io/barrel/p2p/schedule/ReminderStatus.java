@@ -13,12 +13,14 @@ public final class ReminderStatus {
     private final String name;
     private final JobState state;
     private final boolean overdue;
+    private final boolean overrunning;
 
     ReminderStatus(String topic, String name, JobState state, long wallMillis) {
         this.topic = topic;
         this.name = name;
         this.state = state;
         this.overdue = Condition.of(state, wallMillis) == Condition.OVERDUE;
+        this.overrunning = state.isOverrunning(wallMillis);
     }
 
     /** Its topic. */
@@ -51,6 +53,14 @@ public final class ReminderStatus {
     /** Whether it should have come more than a minute ago: no node handles its topic, or all are busy. */
     public boolean isOverdue() {
         return overdue;
+    }
+
+    /**
+     * Whether its handler takes longer than its timeout, or without one, than the time to its next occurrence (at least 5
+     * s; a minute if it comes once).
+     */
+    public boolean isOverrunning() {
+        return overrunning;
     }
 
     /** The node whose handler is at work; empty if none is. */

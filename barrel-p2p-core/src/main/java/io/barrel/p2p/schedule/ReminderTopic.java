@@ -42,7 +42,8 @@ final class ReminderTopic {
     /** How many seats share the reminders. */
     static final int SEATS = 64;
 
-    private static final ClaimOptions OPTIONS = new ClaimOptions(SEATS, Placement.SPREAD, true, 0, false, 1, 10_000);
+    private static final ClaimOptions OPTIONS =
+            new ClaimOptions(SEATS, Placement.SPREAD, true, Failover.LEVEL, false, 1, 10_000);
 
     private final String name;
     private final PartPorts ports;
@@ -71,6 +72,7 @@ final class ReminderTopic {
     private final long[] heldSince = new long[SEATS];
 
     private boolean handled;
+    private long timeoutMillis;
     private long now;
 
     /** How many reminders are to come, or run. */
@@ -113,7 +115,15 @@ final class ReminderTopic {
         this.runs = runs;
         this.backlog = backlog;
         this.outputs = outputs;
-        this.progress = new Progress(ports, maxSkewMillis, entries, claims.pulse(), runs, agenda, new Notices());
+        this.progress = new Progress(
+                ports,
+                maxSkewMillis,
+                entries,
+                claims.pulse(),
+                runs,
+                agenda,
+                new Failover(ports, claims, reminder -> NAMES.group(name), outputs),
+                new ReminderCalls(name, entries, this::plannedOnce, outputs));
         loseSeats();
     }
 
@@ -147,7 +157,7 @@ final class ReminderTopic {
 
     /** Whether this object can be forgotten. */
     boolean isIdle() {
-        return !handled && entries.all().isEmpty() && runs.underWay() == 0;
+        return !handled && entries.all().isEmpty() && runs.isIdle();
     }
 
     /** Whether it has a handler here, or reminders that are to come or were given up. */
@@ -155,8 +165,9 @@ final class ReminderTopic {
         return handled || pending > 0;
     }
 
-    /** This node has a handler. */
-    void handle() {
+    /** This node has a handler, with a timeout for reminders without their own; 0 for none. */
+    void handle(long handlerTimeoutMillis) {
+        timeoutMillis = handlerTimeoutMillis;
         if (!handled) {
             handled = true;
             unseen = entries.all().keySet().iterator();
@@ -296,7 +307,7 @@ final class ReminderTopic {
     }
 
     private void review(String reminder) {
-        progress.settle(entries.entry(reminder));
+        progress.settle(reminder);
         ScheduleEntry entry = entries.entry(reminder);
         JobState state = entry == null ? null : entry.state();
         if (!handled || state == null || state.isOver()) {
@@ -332,12 +343,14 @@ final class ReminderTopic {
 
     private void lookAfter(Due task, JobState state) {
         task.declaration = state.declaration();
+        task.timeoutMillis = task.declaration.timeoutMillis() == 0 ? timeoutMillis : task.declaration.timeoutMillis();
         long since = heldSince[task.seat];
         boolean isHeld = since != Long.MAX_VALUE;
         if (task.held != isHeld) {
             progress.seat(task, isHeld);
         }
         if (!isHeld) {
+            progress.assist(task);
             return;
         }
         boolean isNew = state.runner() == null && !state.isToRunAgain();
@@ -367,36 +380,7 @@ final class ReminderTopic {
                 : Math.min(next, now + Math.min(Progress.LOOK_MILLIS, Math.max(0, first - wall())));
     }
 
-    /** Tells the client what to do for reminders. */
-    private final class Notices implements Progress.Calls {
-
-        @Override
-        public void ask(Task reminder, long after, long wallMillis) {
-            ScheduleEntry entry = entries.entry(reminder.name);
-            JobState state = entry == null ? null : entry.state();
-            if (state == null) {
-                return;
-            }
-            long time = state.turn().scheduledFor();
-            if (reminder.declaration.recurrence().isEmpty()) {
-                progress.planned(reminder, after, Plan.once(reminder.declaration, time, after, wallMillis));
-            } else {
-                tell(new ReminderNotice.Asked(name, reminder.name, reminder.declaration, time, after, wallMillis));
-            }
-        }
-
-        @Override
-        public void run(Task reminder, Turn turn) {
-            tell(new ReminderNotice.Run(name, reminder.name, reminder.declaration, turn));
-        }
-
-        @Override
-        public void interrupt(String reminder) {
-            tell(new ReminderNotice.Interrupt(name, reminder));
-        }
-
-        private void tell(ReminderNotice notice) {
-            outputs.accept(new PartOutput.Notify(notice));
-        }
+    private void plannedOnce(Task reminder, long after, Plan plan) {
+        progress.planned(reminder, after, plan);
     }
 }

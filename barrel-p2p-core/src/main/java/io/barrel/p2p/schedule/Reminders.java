@@ -2,6 +2,7 @@ package io.barrel.p2p.schedule;
 
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +32,8 @@ public interface Reminders {
 
     /**
      * Sets a reminder, or replaces the one with that topic and name. Repeating the call does no harm. A handler that is
-     * at work goes on.
+     * at work goes on. A reminder that repeats with the same recurrence as before keeps its progress, including a time that
+     * it has missed; cancel it first to begin anew.
      *
      * @param topic 1 to {@value #MAX_TOPIC} bytes without control characters
      * @param name 1 to {@value #MAX_NAME} bytes without control characters
@@ -62,6 +64,15 @@ public interface Reminders {
     CompletionStage<Boolean> comeNow(String topic, String name);
 
     /**
+     * Interrupts the handler of a reminder, on whichever node it is at work. The attempt counts as failed.
+     *
+     * @return completes and fails as {@link Schedules#interrupt}
+     */
+    default CompletionStage<Void> interrupt(String topic, String name) {
+        throw new UnsupportedOperationException("interrupt");
+    }
+
+    /**
      * A reminder, as this node knows it; empty if there is none, and while this node is stopped. A thread sees its own
      * {@link #schedule} and {@link #cancel} at once.
      */
@@ -89,6 +100,16 @@ public interface Reminders {
      * @throws IllegalArgumentException if the topic is not valid, or this node handles it already
      */
     Subscription handle(String topic, Job handler);
+
+    /**
+     * As {@link #handle(String, Job)}, with a {@linkplain Reminder#timeout timeout} for reminders without their own.
+     *
+     * @param timeout 1 s to 3,650 days
+     * @throws IllegalArgumentException also if the timeout is out of bounds
+     */
+    default Subscription handle(String topic, Duration timeout, Job handler) {
+        throw new UnsupportedOperationException("handle with a timeout");
+    }
 
     /**
      * Lets this node read recurrences of another kind than {@link Recurrence#every}, for reminders that repeat.

@@ -14,6 +14,8 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +48,13 @@ public final class RemindersClient implements Reminders {
     private final NotRunning notRunning;
     private final Function<ReplicaEntry, CompletionStage<Void>> copies;
     private final Map<String, HandledTopic> topics = new ConcurrentHashMap<>();
-    private final Map<String, Function<String, ? extends Recurrence>> readers =
-            new ConcurrentHashMap<>(Map.of(Interval.KIND, Interval::parse));
-    private final ReminderMeters meters = new ReminderMeters(this::count);
+    private final RecurrenceReaders readers = new RecurrenceReaders();
 
-    /** How many handlers are at work, including those of topics whose subscription was closed. */
-    private final AtomicInteger atWork = new AtomicInteger();
+    /** The handlers at work, including those of topics whose subscription was closed. */
+    private final ActiveRuns atWork =
+            new ActiveRuns(LoggerFactory.getLogger(HandledTopic.class), "The handler of the reminder", "topic");
+
+    private final ReminderMeters meters = new ReminderMeters(this::count, atWork);
 
     /**
      * Creates a client without handlers.
@@ -76,7 +78,7 @@ public final class RemindersClient implements Reminders {
     @Override
     public CompletionStage<Void> schedule(String topic, String name, Reminder reminder) {
         ReminderNames.check(topic, name);
-        reminder.recurrence().ifPresent(recurrence -> read(recurrence.text()));
+        reminder.recurrence().ifPresent(recurrence -> readers.read(recurrence.text()));
         String what = "schedule the reminder " + name;
         return change(what, topic, node -> {
                     JobState state = reminder.state(node.wallMillis());
@@ -92,7 +94,7 @@ public final class RemindersClient implements Reminders {
 
     /** Throws the {@link IllegalArgumentException} that {@link #schedule} would throw now for a reminder, and schedules nothing. */
     public void check(Reminder reminder) {
-        reminder.recurrence().ifPresent(recurrence -> read(recurrence.text()));
+        reminder.recurrence().ifPresent(recurrence -> readers.read(recurrence.text()));
         running.get().ifPresent(node -> reminder.state(node.wallMillis()));
     }
 
@@ -164,6 +166,14 @@ public final class RemindersClient implements Reminders {
                                     return node.tell(hurry);
                                 }))
                 .thenApply(answer -> answer.outcome() == Answer.Outcome.DONE);
+    }
+
+    @Override
+    public CompletionStage<Void> interrupt(String topic, String name) {
+        ReminderNames.check(topic, name);
+        String what = "interrupt the handler of the reminder " + name;
+        return change(what, topic, node -> node.tell(new ReminderCommand.Interrupt(topic, name)))
+                .thenAccept(answer -> JobOperationException.check(answer, what));
     }
 
     /** Completes with the answer to a command, once what it has changed is on disk. */
@@ -247,12 +257,23 @@ public final class RemindersClient implements Reminders {
 
     @Override
     public Subscription handle(String topic, Job handler) {
+        return handle(topic, new HandledTopic(handler, 0));
+    }
+
+    @Override
+    public Subscription handle(String topic, Duration timeout, Job handler) {
+        return handle(
+                topic,
+                new HandledTopic(
+                        handler, JobOptions.builder().timeout(timeout).build().timeoutMillis()));
+    }
+
+    private Subscription handle(String topic, HandledTopic handled) {
         ReminderNames.check(topic);
-        HandledTopic handled = new HandledTopic(handler);
         if (topics.putIfAbsent(topic, handled) != null) {
             throw new IllegalArgumentException("This node already handles the topic " + topic);
         }
-        tell(new ReminderCommand.Handle(topic));
+        tell(new ReminderCommand.Handle(topic, handled.timeoutMillis));
         return () -> {
             if (topics.remove(topic, handled)) {
                 tell(new ReminderCommand.Quit(topic));
@@ -262,23 +283,20 @@ public final class RemindersClient implements Reminders {
 
     @Override
     public void recurrences(String kind, Function<String, Recurrence> reader) {
-        readers.put(kind, reader);
+        readers.add(kind, reader);
     }
 
-    private Recurrence read(String text) {
-        Function<String, ? extends Recurrence> reader = readers.get(text.substring(0, Math.max(0, text.indexOf(':'))));
-        if (reader == null) {
-            throw new IllegalArgumentException("This node cannot read the recurrence " + text);
-        }
-        return reader.apply(text);
+    /**
+     * Reads the text of a recurrence.
+     *
+     * @throws IllegalArgumentException if this node cannot
+     */
+    public Recurrence recurrence(String text) {
+        return readers.read(text);
     }
 
     private long count(ReminderMeters.Condition condition) {
-        long wall = wall();
-        return view().stream()
-                .flatMap(ReminderView::states)
-                .filter(state -> ReminderMeters.Condition.of(state, wall) == condition)
-                .count();
+        return view().map(view -> view.count(condition, wall())).orElse(0L);
     }
 
     /** Registers the meters of reminders. */
@@ -288,13 +306,13 @@ public final class RemindersClient implements Reminders {
 
     /** Whether this node handles reminders, so that handlers may be at work. */
     public boolean isHandling() {
-        return !topics.isEmpty() || atWork.get() > 0;
+        return !topics.isEmpty() || !atWork.isEmpty();
     }
 
     /** The node has started. */
     public void started() {
         pending.clear();
-        topics.keySet().forEach(topic -> tell(new ReminderCommand.Handle(topic)));
+        topics.forEach((topic, handled) -> tell(new ReminderCommand.Handle(topic, handled.timeoutMillis)));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does not fail, and there is nothing to wait for
@@ -313,11 +331,8 @@ public final class RemindersClient implements Reminders {
                 plan(asked);
             } else if (of instanceof ReminderNotice.Run run) {
                 begin(run);
-            } else if (of instanceof ReminderNotice.Interrupt interrupt) {
-                HandledTopic topic = topics.get(interrupt.topic());
-                if (topic != null) {
-                    topic.interrupt(interrupt.name());
-                }
+            } else if (of instanceof ReminderNotice.Intervene run) {
+                atWork.intervene(new ActiveRuns.Key(run.topic(), run.name()), run.intervention());
             } else {
                 throw new UnhandledCaseException(of);
             }
@@ -336,7 +351,8 @@ public final class RemindersClient implements Reminders {
     private void answer(ReminderNotice.Asked asked) {
         Declaration of = asked.declaration();
         try {
-            Plan plan = Plan.repeated(read(of.recurrence()), of.options(), asked.due(), asked.after(), asked.now());
+            Plan plan =
+                    Plan.repeated(readers.read(of.recurrence()), of.options(), asked.due(), asked.after(), asked.now());
             tell(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), plan));
         } catch (RuntimeException e) {
             tell(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), null));
@@ -354,24 +370,23 @@ public final class RemindersClient implements Reminders {
             end(run, Result.PUT_BACK);
             return;
         }
-        try {
-            atWork.incrementAndGet();
-            jobs.execute(() -> {
-                end(run, run(topic, run));
-                atWork.decrementAndGet();
-            });
-        } catch (RejectedExecutionException e) {
-            atWork.decrementAndGet();
-            end(run, Result.PUT_BACK);
-        }
-    }
-
-    private Result run(HandledTopic topic, ReminderNotice.Run run) {
         Turn turn = run.turn();
-        // Without a node, it has stopped in the meantime.
-        return running.get()
-                .map(node -> meters.runs().measure(node, turn.scheduledFor(), turn.attempt(), () -> topic.run(run)))
-                .orElse(Result.PUT_BACK);
+        atWork.begin(
+                jobs,
+                new ActiveRuns.Key(run.topic(), run.name()),
+                new Occurrence(
+                        run.topic(),
+                        run.name(),
+                        Instant.ofEpochMilli(turn.scheduledFor()),
+                        turn.attempt(),
+                        turn.missed(),
+                        run.declaration().payload()),
+                topic.handler,
+                // Without a node, it has stopped in the meantime.
+                work -> running.get()
+                        .map(node -> meters.runs().measure(node, turn.scheduledFor(), turn.attempt(), work))
+                        .orElse(Result.PUT_BACK),
+                result -> end(run, result));
     }
 
     private void end(ReminderNotice.Run run, Result result) {

@@ -34,6 +34,10 @@ record Result(Kind kind, String error) {
         }
     }
 
+    static Result failed(String error) {
+        return new Result(Kind.FAILED, error);
+    }
+
     static Result failed(Throwable failure) {
         String error = text(failure);
         return new Result(Kind.FAILED, error.length() <= LONGEST ? error : error.substring(0, LONGEST) + "…");

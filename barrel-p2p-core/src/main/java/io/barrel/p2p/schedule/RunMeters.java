@@ -1,6 +1,7 @@
 package io.barrel.p2p.schedule;
 
 import io.barrel.p2p.claim.ClaimPort;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -15,6 +16,7 @@ final class RunMeters {
 
     private final String prefix;
     private final String description;
+    private final ActiveRuns active;
     private final List<Timers> registries = new CopyOnWriteArrayList<>();
 
     private record Timers(Timer late, Map<Result.Kind, Timer> runs) {}
@@ -25,7 +27,8 @@ final class RunMeters {
      * @param prefix begins their names
      * @param description of the runs
      */
-    RunMeters(String prefix, String description) {
+    RunMeters(String prefix, String description, ActiveRuns active) {
+        this.active = active;
         this.prefix = prefix;
         this.description = description;
     }
@@ -42,6 +45,9 @@ final class RunMeters {
         }
         Timer late = Timer.builder(prefix + "late")
                 .description("How long after its time an occurrence began on this node")
+                .register(registry);
+        Gauge.builder(prefix + "overrunning", active, ActiveRuns::overrunning)
+                .description(description + " that take too long or ignore their interrupt")
                 .register(registry);
         registries.add(new Timers(late, runs));
     }

@@ -1,5 +1,7 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.replica.PartPorts;
+import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.wire.NodeId;
 
 /**
@@ -11,7 +13,31 @@ import io.barrel.p2p.wire.NodeId;
  */
 record Runner(NodeId node, long life, long since) {
 
+    /** How long to wait after a node has taken a new incarnation: its runs may become known later than that. */
+    private static final long OUTDATED_MILLIS = 2_000;
+
+    /** How long to wait for the end of a run if the roster does not know its node. */
+    private static final long UNKNOWN_MILLIS = 60_000;
+
     boolean is(NodeId other, long otherLife) {
         return node.equals(other) && life == otherLife;
+    }
+
+    /**
+     * How long to wait for the end of the run; {@link Long#MAX_VALUE} if its node is alive. On the loop.
+     *
+     * @param incarnation the present one of the node that asks
+     */
+    long graceMillis(PartPorts ports, long incarnation) {
+        Standing standing = node.equals(ports.self())
+                ? new Standing(incarnation, true, false)
+                : ports.roster().apply(node);
+        if (standing == null) {
+            return UNKNOWN_MILLIS;
+        }
+        if (!standing.present()) {
+            return 0;
+        }
+        return ports.clock().isLater(standing.incarnation(), life) ? OUTDATED_MILLIS : Long.MAX_VALUE;
     }
 }

@@ -87,6 +87,7 @@ final class ScheduleCodec {
                         })
                 .setNotLaterThan(declaration.notLaterMillis())
                 .setMaxAttempts(declaration.attempts())
+                .setTimeout(declaration.timeoutMillis())
                 .setScheduledFor(turn.scheduledFor())
                 .setFollowing(turn.following())
                 .setPrevious(state.previous())
@@ -108,6 +109,7 @@ final class ScheduleCodec {
         if (state.failure() != null) {
             value.setFailure(run(state.failure()));
         }
+        StateExtrasCodec.write(state, value);
         return value;
     }
 
@@ -252,7 +254,8 @@ final class ScheduleCodec {
                         missed,
                         number(value.getNotLaterThan()),
                         number(value.getMaxAttempts()),
-                        value.getPayload()),
+                        value.getPayload(),
+                        number(value.getTimeout())),
                 number(value.getPrevious()),
                 new Turn(
                         number(value.getScheduledFor()),
@@ -264,7 +267,9 @@ final class ScheduleCodec {
                 number(value.getNotBefore()),
                 number(value.getMissedEver()),
                 value.hasLast() ? run(value.getLast()) : null,
-                value.hasFailure() ? run(value.getFailure()) : null);
+                value.hasFailure() ? run(value.getFailure()) : null,
+                StateExtrasCodec.control(value),
+                StateExtrasCodec.attempt(value));
     }
 
     private static JobRun run(ReminderRun run) {
@@ -285,7 +290,7 @@ final class ScheduleCodec {
         return inRange(stamp, Long.MAX_VALUE);
     }
 
-    private static long number(long number) {
+    static long number(long number) {
         return inRange(number, GREATEST);
     }
 

@@ -9,8 +9,20 @@ import org.jspecify.annotations.Nullable;
 /** A command to this node about its jobs. Times are in milliseconds since 1970. */
 sealed interface ScheduleCommand extends Command {
 
-    /** This node has a job. */
-    record Declare(String job, Declaration declaration) implements ScheduleCommand {}
+    /** This node has a job, with options that other nodes need not share; 0 for none. */
+    record Declare(String job, Declaration declaration, long timeoutMillis, long initialDelayMillis)
+            implements ScheduleCommand {
+
+        Declare(String job, Declaration declaration) {
+            this(job, declaration, 0, 0);
+        }
+    }
+
+    /** A job is turned off on this node, or no longer is. */
+    record TurnOff(String job, boolean off) implements ScheduleCommand {}
+
+    /** An operator asks for something. */
+    record Operate(String job, JobOperations.Operation operation) implements ScheduleCommand {}
 
     /** This node no longer has a job. */
     record Withdraw(String job) implements ScheduleCommand {}
@@ -37,6 +49,6 @@ sealed interface ScheduleCommand extends Command {
 
     @Override
     default boolean mustBeTaken() {
-        return !(this instanceof Hold);
+        return !(this instanceof Hold || this instanceof Operate);
     }
 }

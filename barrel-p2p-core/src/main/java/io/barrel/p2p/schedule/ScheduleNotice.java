@@ -1,6 +1,8 @@
 package io.barrel.p2p.schedule;
 
 import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.wire.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /** Tells the client what to do for the jobs of this node. Times are in milliseconds since 1970. */
 sealed interface ScheduleNotice extends PartNotice {
@@ -9,14 +11,18 @@ sealed interface ScheduleNotice extends PartNotice {
      * Work out what follows for a job, and answer with {@link ScheduleCommand.Planned}.
      *
      * @param after the last tick that is finished, as in {@link Plan#of}
+     * @param former the recurrence before the present one, if ticks of it are open
      */
-    record Asked(String job, long after, long now) implements ScheduleNotice {}
+    record Asked(String job, long after, long now, @Nullable FormerRecurrence former) implements ScheduleNotice {}
 
     /** Run a job, then send {@link ScheduleCommand.Ended}. */
     record Run(String job, long scheduledFor, int attempt, int missed) implements ScheduleNotice {}
 
-    /** Interrupt a run that is under way. */
-    record Interrupt(String job) implements ScheduleNotice {}
+    /** Do something about a run that is under way. */
+    record Intervene(String job, Intervention intervention) implements ScheduleNotice {}
+
+    /** A job is no longer paused, though nobody has resumed it. */
+    record PauseLost(String job, NodeId writer) implements ScheduleNotice {}
 
     /** No job is running on this node, and none will begin before the next start. */
     record Retired() implements ScheduleNotice {}

@@ -222,8 +222,13 @@ public final class ScheduleReplica implements DurablePart {
             if (jobs.entry(declare.job()) == null && jobs.all().size() >= Schedules.MAX_JOBS) {
                 return Answer.full("the cluster has " + Schedules.MAX_JOBS + " jobs, which is the maximum");
             }
-            keeper.declare(declare.job(), declare.declaration());
+            keeper.declare(declare);
             changed.add(declare.job());
+        } else if (command instanceof ScheduleCommand.TurnOff turn) {
+            keeper.turnOff(turn.job(), turn.off());
+            changed.add(turn.job());
+        } else if (command instanceof ScheduleCommand.Operate operate) {
+            return keeper.operate(operate);
         } else if (command instanceof ScheduleCommand.Withdraw withdraw) {
             keeper.withdraw(withdraw.job());
         } else if (command instanceof ScheduleCommand.Planned planned) {
@@ -273,7 +278,7 @@ public final class ScheduleReplica implements DurablePart {
                 changed.addAll(keeper.progress().takeWaiting());
             }
         }
-        attendance.look(jobs.all().keySet(), now).forEach(job -> emit(new JobUnattended(job)));
+        attendance.look(jobs.all().keySet(), keeper::isStopped, now).forEach(job -> emit(new JobUnattended(job)));
         reminders.review();
         List<Progress> all = new ArrayList<>(reminders.progress());
         all.add(keeper.progress());
@@ -351,6 +356,7 @@ public final class ScheduleReplica implements DurablePart {
 
     private void take(ScheduleEntry job) {
         JobState former = jobs.take(job);
+        keeper.replaced(job, former);
         JobState state = job.state();
         if (state != null) {
             view.show(job);

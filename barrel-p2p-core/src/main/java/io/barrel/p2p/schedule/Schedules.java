@@ -1,6 +1,7 @@
 package io.barrel.p2p.schedule;
 
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Runs jobs at their times, each time on one of the nodes that have the job. Any thread.
@@ -25,15 +26,70 @@ public interface Schedules {
     /**
      * Schedules a job, to run on this node or another one that has it. May be called before the node starts. The
      * recurrence and the options of a job should be the same on all nodes. If they differ, those of the node that was
-     * started last count, and nodes with others do not run the job.
+     * started last count, and nodes with others do not run the job. Only the timeout and the initial delay may differ.
      *
      * @param name 1 to {@value #MAX_NAME} bytes without control characters
      * @param recurrence the times at which the job runs
-     * @throws IllegalArgumentException if the name or the text of the recurrence is not valid, or this node already has
-     *     a job of that name
+     * @throws IllegalArgumentException if the name or the text of the recurrence is not valid, this node already has
+     *     a job of that name, or a fixed delay has options for missed ticks
      */
     ScheduledJob schedule(String name, Recurrence recurrence, JobOptions options, Job job);
 
     /** All jobs that this node knows, ordered by name. */
     List<JobStatus> jobs();
+
+    /**
+     * Says that a job is turned off on this node on purpose. Once it is turned off on all nodes that had it, it does not
+     * count as unattended, and when it is scheduled again it does not make up for the time between. Has no effect while
+     * this node has a job of that name. May be called before the node starts.
+     *
+     * @return takes that back when it is closed
+     * @throws IllegalArgumentException if the name is not valid, or {@value #MAX_JOBS} jobs are turned off
+     */
+    default ScheduledJob turnOff(String name) {
+        throw new UnsupportedOperationException("turnOff");
+    }
+
+    /**
+     * Runs a job once, on one of its nodes, even if it is paused. Its next tick stays as it is. If an attempt is pending,
+     * that one begins now; if a tick is due within a second, that tick is the run. Any node may be asked.
+     *
+     * @return completes when the request is on the disk of this node and on its way to the others, not when the job has
+     *     run. Fails with {@link JobOperationException} if the job is unknown, running or without nodes, or this node is not
+     *     synchronized; with {@link io.barrel.p2p.store.StoreException} if it cannot be written to disk now, but holds all
+     *     the same; with {@link IllegalStateException} if this node does not run
+     */
+    default CompletionStage<Void> runNow(String name) {
+        throw new UnsupportedOperationException("runNow");
+    }
+
+    /**
+     * Interrupts the run of a job, on whichever node it is. The attempt counts as failed, so the next one follows unless
+     * the job is paused.
+     *
+     * @return completes and fails as {@link #runNow}; refused if the job is not running, or runs on a node of e3651f1
+     */
+    default CompletionStage<Void> interrupt(String name) {
+        throw new UnsupportedOperationException("interrupt");
+    }
+
+    /**
+     * Keeps all nodes from beginning runs and further attempts of a job until {@link #resume}, also after restarts. A run
+     * that is under way continues. Idempotent.
+     *
+     * @return completes and fails as {@link #runNow}; refused while a node of e3651f1 has the job
+     */
+    default CompletionStage<Void> pause(String name) {
+        throw new UnsupportedOperationException("pause");
+    }
+
+    /**
+     * Lets a paused job go on with a pending attempt, if any, and its next tick from now on. The ticks in between are
+     * neither made up for nor counted as missed. Idempotent.
+     *
+     * @return completes and fails as {@link #runNow}
+     */
+    default CompletionStage<Void> resume(String name) {
+        throw new UnsupportedOperationException("resume");
+    }
 }

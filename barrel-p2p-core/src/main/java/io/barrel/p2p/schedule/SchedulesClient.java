@@ -7,15 +7,20 @@ import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.schedule.JobOperations.Operation;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +35,10 @@ public final class SchedulesClient implements Schedules {
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Claims claims;
     private final Map<String, DeclaredJob> jobs = new ConcurrentHashMap<>();
-    private final JobMeters meters = new JobMeters(this::jobs);
-    private final Map<String, DeclaredJob> underWay = new ConcurrentHashMap<>();
+    private final Set<String> turnedOff = ConcurrentHashMap.newKeySet();
+    private final ActiveRuns underWay = new ActiveRuns(LoggerFactory.getLogger(DeclaredJob.class), "The job", "job");
+    private final JobMeters meters = new JobMeters(this::jobs, underWay);
+    private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
     private volatile @Nullable Executor executor;
     private volatile CompletableFuture<Void> retired = CompletableFuture.completedFuture(null);
 
@@ -56,7 +63,64 @@ public final class SchedulesClient implements Schedules {
     }
 
     private void declare(DeclaredJob job) {
-        tell(new ScheduleCommand.Declare(job.name(), job.declaration()));
+        tell(job.declare());
+    }
+
+    @Override
+    public ScheduledJob turnOff(String name) {
+        JobKeeper.NAMES.group(name);
+        if (turnedOff.size() >= MAX_JOBS) {
+            throw new IllegalArgumentException("A node turns off at most " + MAX_JOBS + " jobs");
+        }
+        turnedOff.add(name);
+        tell(new ScheduleCommand.TurnOff(name, true));
+        return new ScheduledJob() {
+            @Override
+            public String name() {
+                return name;
+            }
+
+            @Override
+            public void close() {
+                if (turnedOff.remove(name)) {
+                    tell(new ScheduleCommand.TurnOff(name, false));
+                }
+            }
+        };
+    }
+
+    @Override
+    public CompletionStage<Void> runNow(String name) {
+        return operate(name, Operation.RUN);
+    }
+
+    @Override
+    public CompletionStage<Void> interrupt(String name) {
+        return operate(name, Operation.INTERRUPT);
+    }
+
+    @Override
+    public CompletionStage<Void> pause(String name) {
+        return operate(name, Operation.PAUSE);
+    }
+
+    @Override
+    public CompletionStage<Void> resume(String name) {
+        return operate(name, Operation.RESUME);
+    }
+
+    private CompletionStage<Void> operate(String name, Operation operation) {
+        JobKeeper.NAMES.group(name);
+        String what = operation.name().toLowerCase(Locale.ROOT) + " the job " + name;
+        ClaimPort node = running.get().orElse(null);
+        if (node == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("Cannot " + what + ": this node does not run"));
+        }
+        return node.tell(new ScheduleCommand.Operate(name, operation)).thenCompose(answer -> {
+            JobOperationException.check(answer, what);
+            return node.stored(ScheduleReplica.NAME);
+        });
     }
 
     private void withdraw(DeclaredJob job) {
@@ -94,15 +158,26 @@ public final class SchedulesClient implements Schedules {
 
     private Stream<JobStatus> status(ScheduleEntry job) {
         JobState state = job.state();
-        return state == null
-                ? Stream.empty()
-                : Stream.of(new JobStatus(
-                        job.name(),
-                        state,
-                        job.runs(),
-                        claims.group(JobKeeper.NAMES.group(job.name())).participants().stream()
-                                .map(Participant::node)
-                                .toList()));
+        if (state == null) {
+            return Stream.empty();
+        }
+        List<Participant> nodes =
+                claims.group(JobKeeper.NAMES.group(job.name())).participants();
+        // Without nodes, nobody corrects the entry of a run whose node has died.
+        boolean overrunning = underWay.isOverrunning(key(job.name()))
+                || (!nodes.isEmpty()
+                        && state.isOverrunning(
+                                running.get().map(ClaimPort::wallMillis).orElse(0L)));
+        return Stream.of(new JobStatus(job.name(), state, job.runs(), nodes, overrunning));
+    }
+
+    private static ActiveRuns.Key key(String job) {
+        return new ActiveRuns.Key(job, "");
+    }
+
+    /** Sets what reads the former recurrence of a job that has changed, to count its missed ticks. */
+    public void readRecurrencesWith(Function<String, Recurrence> newReader) {
+        reader = newReader;
     }
 
     /** Registers the meters of jobs. */
@@ -131,6 +206,7 @@ public final class SchedulesClient implements Schedules {
     /** The node has started. */
     public void started() {
         jobs.values().forEach(this::declare);
+        turnedOff.forEach(name -> tell(new ScheduleCommand.TurnOff(name, true)));
     }
 
     /** A test kit has set the wall clock forward, to skip time in which nothing happens. */
@@ -184,11 +260,16 @@ public final class SchedulesClient implements Schedules {
                 think(() -> answer(asked));
             } else if (of instanceof ScheduleNotice.Run run) {
                 begin(run);
-            } else if (of instanceof ScheduleNotice.Interrupt interrupt) {
-                DeclaredJob job = underWay.get(interrupt.job());
-                if (job != null) {
-                    job.interrupt();
-                }
+            } else if (of instanceof ScheduleNotice.Intervene intervene) {
+                underWay.intervene(key(intervene.job()), intervene.intervention());
+            } else if (of instanceof ScheduleNotice.PauseLost lost) {
+                log.atWarn()
+                        .addKeyValue("job", lost.job())
+                        .log(
+                                "The job {} is no longer paused, though nobody resumed it: {} has written it without the pause,"
+                                        + " as nodes of the release e3651f1 do. Pause it again when no such node has the job",
+                                lost.job(),
+                                lost.writer());
             } else if (of instanceof ScheduleNotice.Retired) {
                 claims.complete(retired, null);
             } else {
@@ -207,7 +288,7 @@ public final class SchedulesClient implements Schedules {
 
     private void answer(ScheduleNotice.Asked asked) {
         DeclaredJob job = jobs.get(asked.job());
-        Plan plan = job == null ? null : job.plan(asked.after(), asked.now());
+        Plan plan = job == null ? null : job.plan(asked, reader);
         tell(new ScheduleCommand.Planned(asked.job(), asked.after(), plan));
     }
 
@@ -218,26 +299,16 @@ public final class SchedulesClient implements Schedules {
             end(run, Result.PUT_BACK);
             return;
         }
-        underWay.put(run.job(), job);
-        try {
-            to.execute(() -> {
-                Result result = run(job, run);
-                underWay.remove(run.job(), job);
-                end(run, result);
-            });
-        } catch (RejectedExecutionException e) {
-            underWay.remove(run.job(), job);
-            end(run, Result.PUT_BACK);
-        }
-    }
-
-    private Result run(DeclaredJob job, ScheduleNotice.Run run) {
-        Occurrence occurrence =
-                new Occurrence(run.job(), Instant.ofEpochMilli(run.scheduledFor()), run.attempt(), run.missed());
-        // Without a node, it has stopped in the meantime.
-        return running.get()
-                .map(node -> meters.runs().measure(node, run.scheduledFor(), run.attempt(), () -> job.run(occurrence)))
-                .orElse(Result.PUT_BACK);
+        underWay.begin(
+                to,
+                key(run.job()),
+                new Occurrence(run.job(), Instant.ofEpochMilli(run.scheduledFor()), run.attempt(), run.missed()),
+                job.job(),
+                // Without a node, it has stopped in the meantime.
+                work -> running.get()
+                        .map(node -> meters.runs().measure(node, run.scheduledFor(), run.attempt(), work))
+                        .orElse(Result.PUT_BACK),
+                result -> end(run, result));
     }
 
     private void end(ScheduleNotice.Run run, Result result) {

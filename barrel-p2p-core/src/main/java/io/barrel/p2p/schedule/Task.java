@@ -8,6 +8,9 @@ class Task {
     final String name;
     Declaration declaration;
 
+    /** After how long a run on this node is interrupted, in milliseconds; 0 for never. */
+    long timeoutMillis;
+
     /** Whether this node has the seat that decides who runs it. */
     boolean held;
 

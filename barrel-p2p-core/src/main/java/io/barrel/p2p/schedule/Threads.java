@@ -5,6 +5,7 @@ final class Threads {
 
     private final int most;
     private int taken;
+    private int abandoned;
 
     /** Creates a count of that many threads, all of them free. */
     Threads(int most) {
@@ -21,5 +22,15 @@ final class Threads {
 
     void release() {
         taken--;
+    }
+
+    /** A run that ignores its interrupt keeps its thread (1), or has returned at last (-1). */
+    void abandoned(int change) {
+        abandoned += change;
+    }
+
+    /** Whether no thread can be expected to become free. */
+    boolean areAllAbandoned() {
+        return abandoned >= most;
     }
 }

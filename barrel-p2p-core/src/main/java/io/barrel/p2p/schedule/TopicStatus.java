@@ -16,6 +16,7 @@ public final class TopicStatus {
     private final List<NodeId> nodes;
     private final Map<Condition, Long> counts = new EnumMap<>(Condition.class);
     private final long next;
+    private final long overrunning;
     private final List<JobRun> lastRuns;
 
     TopicStatus(
@@ -38,6 +39,10 @@ public final class TopicStatus {
             }
         }
         this.next = first;
+        this.overrunning = reminders.stream()
+                .map(ScheduleEntry::state)
+                .filter(state -> state != null && state.isOverrunning(wallMillis))
+                .count();
     }
 
     /** Its name. */
@@ -63,6 +68,11 @@ public final class TopicStatus {
     /** How many were given up, and are kept until {@link Reminders#comeNow} or {@link Reminders#cancel}. */
     public long failed() {
         return count(Condition.FAILED);
+    }
+
+    /** How many of those that are to come have a handler at work that {@linkplain ReminderStatus#isOverrunning takes too long}. */
+    public long overrunning() {
+        return overrunning;
     }
 
     private long count(Condition condition) {

@@ -117,7 +117,7 @@ class FinishedReminders {
         Runner runner = new Runner(nodes.get(0).name, EPOCH << 16, wall);
         JobState set = Reminder.in(Duration.ZERO).state(wall);
         JobState done = set.planned(Plan.once(set.declaration(), wall, 0, wall))
-                .begun(runner)
+                .begun(runner, 0)
                 .ended(runner, Result.DONE, wall);
         ScheduleEntry entry = new ScheduleEntry(
                 "unpaid",

@@ -36,7 +36,7 @@ class InterruptibleTests {
     void whatIsInterruptedIsPutBackAndLeavesTheThreadAsItWas() {
         Result result = work.run(
                 () -> {
-                    work.interrupt();
+                    work.interrupt(Result.PUT_BACK);
                     assertThat(new CountDownLatch(1).await(1, TimeUnit.MINUTES)).isTrue();
                 },
                 (putBack, failure) -> assertThat(failure).isInstanceOf(InterruptedException.class));

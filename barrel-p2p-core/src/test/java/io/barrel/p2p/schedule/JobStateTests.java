@@ -17,7 +17,7 @@ class JobStateTests {
 
     private final JobState begun = JobState.begin(DECLARATION)
             .planned(new Plan(TICK - 60_000, TICK, TICK + 60_000, 2))
-            .begun(NODE);
+            .begun(NODE, 0);
 
     @Test
     void attemptsComeLaterAndLaterAndThenTheNextTick() {
@@ -27,7 +27,7 @@ class JobStateTests {
             state = state.ended(NODE, FAILED, TICK);
             if (state.isToRunAgain()) {
                 waits.add(state.due() - TICK);
-                state = state.begun(NODE);
+                state = state.begun(NODE, 0);
             }
         }
         assertThat(waits)
@@ -46,29 +46,29 @@ class JobStateTests {
         JobState back = begun.ended(NODE, Result.PUT_BACK, TICK + 5);
         assertThat(back.isToRunAgain()).isTrue();
         assertThat(back.due()).isEqualTo(TICK + 5);
-        assertThat(back.begun(NODE).turn()).isEqualTo(begun.turn());
+        assertThat(back.begun(NODE, 0).turn()).isEqualTo(begun.turn());
     }
 
     @Test
     void runEndsWithItsResultOrWithItsNode() {
         JobState failed = begun.ended(NODE, FAILED, TICK + 5);
         assertThat(failed.endedSince(begun, TICK + 9)).isNotNull().isEqualTo(failed.last());
-        assertThat(failed.begun(NODE).endedSince(failed, TICK + 9)).isNull();
+        assertThat(failed.begun(NODE, 0).endedSince(failed, TICK + 9)).isNull();
         assertThat(begun.ended(NODE, Result.PUT_BACK, TICK + 5).endedSince(begun, TICK + 9))
                 .isNull();
-        JobState elsewhere = begun.orphaned(NODE, TICK + 7_000).begun(NODE);
+        JobState elsewhere = begun.orphaned(NODE, TICK + 7_000).begun(NODE, 0);
         assertThat(elsewhere.endedSince(begun, TICK + 7_000)).isNotNull().satisfies(run -> {
             assertThat(run.error()).hasValue("its node died during the run");
             assertThat(run.took()).isEqualTo(Duration.ofSeconds(7));
         });
-        assertThat(elsewhere.begun(NODE).endedSince(elsewhere, TICK + 9_000)).isNull();
+        assertThat(elsewhere.begun(NODE, 0).endedSince(elsewhere, TICK + 9_000)).isNull();
     }
 
     @Test
     void occurrenceIsGivenUpWithTheThirdDeath() {
-        JobState twice = begun.orphaned(NODE, TICK).begun(NODE).orphaned(NODE, TICK);
+        JobState twice = begun.orphaned(NODE, TICK).begun(NODE, 0).orphaned(NODE, TICK);
         assertThat(twice.isToRunAgain()).isTrue();
-        JobState thrice = twice.begun(NODE).orphaned(NODE, TICK);
+        JobState thrice = twice.begun(NODE, 0).orphaned(NODE, TICK);
         assertThat(thrice.due()).isEqualTo(TICK + 60_000);
         assertThat(thrice.previous()).isEqualTo(TICK);
     }
@@ -76,19 +76,20 @@ class JobStateTests {
     @Test
     void otherRecurrenceBeginsAfterWhatRunsAndOtherOptionsChangeNoTick() {
         Declaration hourly = new Declaration("every:PT1H", Missed.ONCE, 0, 12);
-        JobState ended = begun.declared(hourly, TICK).ended(NODE, Result.DONE, TICK + 9);
+        JobState ended = Redefinition.declared(begun, hourly, TICK).ended(NODE, Result.DONE, TICK + 9);
         assertThat(ended.due()).as("unknown").isZero();
         assertThat(ended.previous()).isEqualTo(TICK);
         long later = TICK + 10_800_000;
-        assertThat(begun.declared(hourly, later)
+        assertThat(Redefinition.declared(begun, hourly, later)
                         .ended(NODE, Result.DONE, later + 9)
-                        .previous())
-                .as("ticks before the change are not missed")
-                .isEqualTo(Plan.before(later));
-        JobState putBack = begun.ended(NODE, Result.PUT_BACK, TICK + 5).declared(hourly, TICK + 9);
+                        .control()
+                        .former())
+                .as("ticks before the change are those of the former recurrence")
+                .isEqualTo(new FormerRecurrence("every:PT1M", begun.turn().following(), later));
+        JobState putBack = Redefinition.declared(begun.ended(NODE, Result.PUT_BACK, TICK + 5), hourly, TICK + 9);
         assertThat(putBack.isToRunAgain()).isTrue();
         assertThat(putBack.turn().scheduledFor()).isEqualTo(TICK);
         Declaration patient = new Declaration("every:PT1M", Missed.ALL, 5, 1);
-        assertThat(begun.declared(patient, TICK).turn()).isEqualTo(begun.turn());
+        assertThat(Redefinition.declared(begun, patient, TICK).turn()).isEqualTo(begun.turn());
     }
 }

@@ -155,7 +155,7 @@ class ReminderKeeperTests {
         assertThat(outputs).contains(new PartOutput.Order(new ClaimCommand.Quit("reminder:t")));
         assertThat(notices(ScheduleNotice.Retired.class)).isEmpty();
         pass(Duration.ofSeconds(15));
-        assertThat(notices(ReminderNotice.Interrupt.class)).hasSize(1);
+        assertThat(notices(ReminderNotice.Intervene.class)).hasSize(1);
         pass(Duration.ofSeconds(2));
         assertThat(notices(ScheduleNotice.Retired.class)).hasSize(1);
         assertThat(replica.reminders().get("t", "a")).isNotNull().matches(JobState::isToRunAgain);

@@ -75,8 +75,8 @@ class ReminderTests {
     void itIsOverWhenItHasCome() {
         JobState state = due(Reminder.in(Duration.ofSeconds(1)));
         assertThat(state.isOver()).isFalse();
-        assertThat(state.begun(NODE).isOver()).isFalse();
-        JobState done = state.begun(NODE).ended(NODE, Result.DONE, NOW);
+        assertThat(state.begun(NODE, 0).isOver()).isFalse();
+        JobState done = state.begun(NODE, 0).ended(NODE, Result.DONE, NOW);
         assertThat(done.isOver()).isTrue();
         assertThat(done.isFailed()).isFalse();
         assertThat(done.atOnce(NOW)).isNull();
@@ -95,14 +95,15 @@ class ReminderTests {
 
     @Test
     void oneThatWasGivenUpComesAgainOnDemandWithTheSameTime() {
-        JobState failed =
-                due(Reminder.in(Duration.ofSeconds(1)).attempts(1)).begun(NODE).ended(NODE, FAILED, NOW);
+        JobState failed = due(Reminder.in(Duration.ofSeconds(1)).attempts(1))
+                .begun(NODE, 0)
+                .ended(NODE, FAILED, NOW);
         assertThat(failed.isFailed()).isTrue();
         JobState again = failed.atOnce(NOW + 60_000);
         assertThat(again).isNotNull().satisfies(state -> {
             assertThat(state.isToRunAgain()).isTrue();
             assertThat(state.turn().scheduledFor()).isEqualTo(NOW + 1_000);
-            assertThat(state.begun(NODE).turn().attempt()).isEqualTo(1);
+            assertThat(state.begun(NODE, 0).turn().attempt()).isEqualTo(1);
         });
     }
 
@@ -111,7 +112,7 @@ class ReminderTests {
         JobState state = Reminder.in(Duration.ofHours(1)).state(NOW);
         assertThat(state.atOnce(NOW + 1)).isNotNull().satisfies(hurried -> {
             assertThat(hurried.due()).isEqualTo(NOW + 1);
-            JobState begun = hurried.begun(NODE);
+            JobState begun = hurried.begun(NODE, 0);
             assertThat(begun.turn().scheduledFor()).isEqualTo(state.due());
             assertThat(begun.ended(NODE, Result.DONE, NOW + 2).isOver()).isTrue();
         });
@@ -123,8 +124,9 @@ class ReminderTests {
         JobState hurried = state.atOnce(NOW + 1);
         assertThat(hurried)
                 .isNotNull()
-                .satisfies(at -> assertThat(
-                                at.begun(NODE).ended(NODE, Result.DONE, NOW + 2).due())
+                .satisfies(at -> assertThat(at.begun(NODE, 0)
+                                .ended(NODE, Result.DONE, NOW + 2)
+                                .due())
                         .isEqualTo(state.due()));
     }
 

@@ -208,7 +208,7 @@ class ScheduleReplicaTests {
         handle(new PartInput.Told(new ScheduleCommand.Retire()));
         assertThat(take(ScheduleNotice.Retired.class)).isNull();
         pass(Duration.ofSeconds(15));
-        assertThat(take(ScheduleNotice.Interrupt.class)).isNotNull();
+        assertThat(take(ScheduleNotice.Intervene.class)).isNotNull();
         pass(Duration.ofSeconds(2));
         assertThat(take(ScheduleNotice.Retired.class)).isNotNull();
         assertThat(entry("a").state()).isNotNull().matches(JobState::isToRunAgain);

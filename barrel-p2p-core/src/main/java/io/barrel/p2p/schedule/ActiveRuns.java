@@ -1,0 +1,153 @@
+package io.barrel.p2p.schedule;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** The runs of jobs, or of handlers of reminders, that have a thread of this node or are about to. Any thread. */
+final class ActiveRuns {
+
+    private final Logger log;
+    private final String what;
+    private final String key;
+    private final Map<Key, Active> runs = new ConcurrentHashMap<>();
+
+    /**
+     * What runs.
+     *
+     * @param subject the name of the job, or the topic
+     * @param reminder the name of the reminder; empty for a job
+     */
+    record Key(String subject, String reminder) {}
+
+    private record Active(Occurrence occurrence, Interruptible work) {}
+
+    /** Shows where a run is. */
+    private static final class StackOfTheRun extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        StackOfTheRun(String thread) {
+            super("where the thread " + thread + " is at the moment");
+        }
+    }
+
+    /**
+     * Creates it.
+     *
+     * @param what begins the lines of the log, before the occurrence
+     * @param key the structured key of the subject
+     */
+    ActiveRuns(Logger log, String what, String key) {
+        this.log = log;
+        this.what = what;
+        this.key = key;
+    }
+
+    /**
+     * Has code of the application run.
+     *
+     * @param measured calls the run that it is given, and returns the result
+     * @param ended is told the result, once
+     */
+    void begin(
+            Executor executor,
+            Key of,
+            Occurrence occurrence,
+            Job job,
+            Function<Supplier<Result>, Result> measured,
+            Consumer<Result> ended) {
+        Active former = runs.get(of);
+        if (former != null && former.work().thread() != null) {
+            Result result = Result.failed("a run from before the restart of the node has not ended");
+            former.work().overrun();
+            logEnd(of, occurrence, result, null);
+            ended.accept(result);
+            return;
+        }
+        Active run = new Active(occurrence, new Interruptible());
+        runs.put(of, run);
+        try {
+            executor.execute(() -> {
+                Result result = measured.apply(() -> run.work()
+                        .run(() -> job.run(occurrence), (end, failure) -> logEnd(of, occurrence, end, failure)));
+                runs.remove(of, run);
+                ended.accept(result);
+            });
+        } catch (RejectedExecutionException e) {
+            runs.remove(of, run);
+            ended.accept(Result.PUT_BACK);
+        }
+    }
+
+    private void logEnd(Key of, Occurrence occurrence, Result result, @Nullable Throwable failure) {
+        if (result.kind() == Result.Kind.PUT_BACK) {
+            about(of, log.atInfo()).log("{} {} was interrupted and will run again on another node", what, occurrence);
+        } else {
+            about(of, log.atWarn()).setCause(failure).log("{} {} failed: {}", what, occurrence, result.error());
+        }
+    }
+
+    private LoggingEventBuilder about(Key of, LoggingEventBuilder line) {
+        return line.addKeyValue(key, of.subject());
+    }
+
+    /** Does something about a run, if it is still under way. */
+    void intervene(Key of, Intervention intervention) {
+        Active run = runs.get(of);
+        if (run == null) {
+            return;
+        }
+        switch (intervention.kind()) {
+            case WARN ->
+                overrun(of, run, log.atWarn())
+                        .log(
+                                "{} {} is still running after {} s, and its next runs wait for it. If it hangs, interrupt"
+                                        + " it at the endpoint. A timeout does that for you, and allows a run that long",
+                                what,
+                                run.occurrence(),
+                                intervention.ranMillis() / 1_000);
+            case INTERRUPT -> run.work().interrupt(intervention.result());
+            case ABANDON ->
+                overrun(of, run, log.atError())
+                        .log(
+                                "{} {} counts as failed: {}. Other nodes may run it meanwhile. It keeps its thread, and"
+                                        + " this node does not run it again, until it returns or the process is restarted",
+                                what,
+                                run.occurrence(),
+                                intervention.result().error());
+        }
+    }
+
+    private LoggingEventBuilder overrun(Key of, Active run, LoggingEventBuilder line) {
+        run.work().overrun();
+        Thread thread = run.work().thread();
+        if (thread == null) {
+            return about(of, line);
+        }
+        Exception stack = new StackOfTheRun(thread.getName());
+        stack.setStackTrace(thread.getStackTrace());
+        return about(of, line).setCause(stack);
+    }
+
+    boolean isEmpty() {
+        return runs.isEmpty();
+    }
+
+    boolean isOverrunning(Key of) {
+        Active run = runs.get(of);
+        return run != null && run.work().isOverrunning();
+    }
+
+    /** How many runs take too long, including those that ignore their interrupt. */
+    long overrunning() {
+        return runs.values().stream().filter(run -> run.work().isOverrunning()).count();
+    }
+}

@@ -1,0 +1,30 @@
+package io.barrel.p2p.schedule;
+
+import io.barrel.p2p.wire.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Details of the attempt that runs or is next. Nodes of e3651f1 neither write nor heed them.
+ *
+ * @param assignee the node that is to begin it; null for the holder of the seat
+ * @param assignedFor from when on the assignee may begin it, in milliseconds since 1970
+ * @param supervised whether it runs on a node that can interrupt it on request
+ * @param timeoutMillis after how long that node interrupts it; 0 for never
+ * @param interrupt whether an operator has asked for that
+ */
+record Attempt(@Nullable NodeId assignee, long assignedFor, boolean supervised, long timeoutMillis, boolean interrupt) {
+
+    static final Attempt NONE = new Attempt(null, 0, false, 0, false);
+
+    static Attempt assigned(NodeId assignee, long from) {
+        return new Attempt(assignee, from, false, 0, false);
+    }
+
+    static Attempt running(long timeoutMillis) {
+        return new Attempt(null, 0, true, timeoutMillis, false);
+    }
+
+    Attempt interrupted() {
+        return new Attempt(assignee, assignedFor, supervised, timeoutMillis, true);
+    }
+}

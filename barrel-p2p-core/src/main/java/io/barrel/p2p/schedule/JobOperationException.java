@@ -1,0 +1,65 @@
+package io.barrel.p2p.schedule;
+
+import io.barrel.p2p.replica.Answer;
+
+/** A job or a run could not be started, interrupted, paused or resumed. Nothing has changed. */
+public final class JobOperationException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final Reason reason;
+
+    /** Why an operation was refused. Later releases may add constants. */
+    public enum Reason {
+        /** The cluster has no job of that name. */
+        UNKNOWN_JOB("the cluster has no such job"),
+        /** This node may not have the present state. */
+        NOT_SYNCHRONIZED("this node is not synchronized; ask another node, or again later"),
+        /** No node has the job. */
+        NO_NODE("no node has the job"),
+        /** A run is under way. */
+        RUNNING("it is running at the moment"),
+        /** No run is under way. */
+        NOT_RUNNING("it is not running at the moment"),
+        /** A node of the release e3651f1 would ignore the operation. */
+        EARLIER_RELEASE("a node of the release e3651f1 would ignore that; update or stop that node first");
+
+        private final String text;
+
+        Reason(String text) {
+            this.text = text;
+        }
+
+        Answer answer() {
+            return Answer.refused(text);
+        }
+    }
+
+    private JobOperationException(Reason reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    /**
+     * Throws if an operation was not carried out.
+     *
+     * @param what the operation, as it follows "Cannot"
+     */
+    static void check(Answer answer, String what) {
+        if (answer.outcome() == Answer.Outcome.DONE) {
+            return;
+        }
+        String message = "Cannot " + what + ": " + answer.detail();
+        for (Reason reason : Reason.values()) {
+            if (reason.answer().equals(answer)) {
+                throw new JobOperationException(reason, message);
+            }
+        }
+        throw new IllegalStateException(message);
+    }
+
+    /** Why it was refused. */
+    public Reason reason() {
+        return reason;
+    }
+}

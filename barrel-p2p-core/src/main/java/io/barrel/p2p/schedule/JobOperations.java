@@ -1,0 +1,92 @@
+package io.barrel.p2p.schedule;
+
+import io.barrel.p2p.claim.ClaimView;
+import io.barrel.p2p.claim.GroupView.Participant;
+import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.PartPorts;
+import io.barrel.p2p.schedule.JobOperationException.Reason;
+import java.util.List;
+
+/** Carries out what operators ask for, on any node, by writing the entry of the job. On the loop. */
+record JobOperations(PartPorts ports, JobBook book, ClaimView claims) {
+
+    /** What an operator can ask for. */
+    enum Operation {
+        RUN,
+        INTERRUPT,
+        PAUSE,
+        RESUME
+    }
+
+    Answer apply(String job, Operation operation) {
+        ScheduleEntry entry = book.entry(job);
+        JobState state = entry == null ? null : entry.state();
+        if (!book.isSynchronized()) {
+            return Reason.NOT_SYNCHRONIZED.answer();
+        }
+        if (state == null) {
+            return Reason.UNKNOWN_JOB.answer();
+        }
+        List<Participant> nodes = claims.group(JobKeeper.NAMES.group(job)).participants();
+        long now = ports.wallMillis().getAsLong();
+        return switch (operation) {
+            case RUN -> nodes.isEmpty() ? Reason.NO_NODE.answer() : run(job, state, now);
+            case INTERRUPT -> interrupt(book, job);
+            case PAUSE ->
+                nodes.stream().anyMatch(Failover::isEarlierRelease)
+                        ? Reason.EARLIER_RELEASE.answer()
+                        : pause(job, state, true, now);
+            case RESUME -> pause(job, state, false, now);
+        };
+    }
+
+    private Answer run(String job, JobState state, long now) {
+        if (state.runner() != null) {
+            return Reason.RUNNING.answer();
+        }
+        Turn turn = state.turn();
+        boolean paused = state.control().paused();
+        if (!state.isToRunAgain()) {
+            if (!paused && turn.scheduledFor() != 0 && turn.scheduledFor() - now < Plan.SHORTEST_MILLIS) {
+                // That tick is the run: two occurrences cannot be so close.
+                return Answer.DONE;
+            }
+            JobRun last = state.last();
+            long id = last != null && last.scheduledFor().toEpochMilli() == now ? now + 1 : now;
+            turn = Turn.of(id, paused ? 0 : turn.scheduledFor(), turn.missed());
+        }
+        book.declare(
+                job,
+                state.with(state.previous(), turn)
+                        .with(state.control().withRequested(turn.scheduledFor()))
+                        .retried(now, Attempt.NONE));
+        return Answer.DONE;
+    }
+
+    /** Asks the node that runs a job or a reminder to interrupt it. What ends the run meanwhile takes precedence. */
+    static Answer interrupt(TaskBook book, String name) {
+        ScheduleEntry entry = book.entry(name);
+        JobState state = entry == null ? null : entry.state();
+        if (!book.isSynchronized()) {
+            return Reason.NOT_SYNCHRONIZED.answer();
+        }
+        if (entry == null || state == null || state.runner() == null) {
+            return Reason.NOT_RUNNING.answer();
+        }
+        if (!state.attempt().supervised()) {
+            return Reason.EARLIER_RELEASE.answer();
+        }
+        book.progress(entry, state.interrupted());
+        return Answer.DONE;
+    }
+
+    private Answer pause(String job, JobState state, boolean paused, long now) {
+        Control control = state.control();
+        if (paused) {
+            book.declare(job, state.with(control.withPaused(true, control.paused() ? control.pauseChangedAt() : now)));
+        } else if (control.paused()) {
+            book.declare(job, Redefinition.fromNow(state.with(control.withPaused(false, now)), now));
+        }
+        return Answer.DONE;
+    }
+}

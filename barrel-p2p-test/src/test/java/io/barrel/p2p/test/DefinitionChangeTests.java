@@ -1,0 +1,179 @@
+package io.barrel.p2p.test;
+
+import static io.barrel.p2p.test.NodeChoice.all;
+import static io.barrel.p2p.test.NodeChoice.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.test.WorkingNodes.Run;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What becomes of ticks when a job or a reminder is defined again. */
+class DefinitionChangeTests {
+
+    private static final Reminder EACH_MINUTE = Reminder.every(Duration.ofMinutes(1));
+
+    private final WorkingNodes nodes = new WorkingNodes(2);
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private void have(int node, long seconds, Missed missed, Duration takes) {
+        nodes.at(node)
+                .jobs
+                .schedule(
+                        "job",
+                        Recurrence.every(Duration.ofSeconds(seconds)),
+                        JobOptions.builder().missed(missed).build(),
+                        nodes.recorded(node, occurrence -> nodes.work(takes)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(Missed.class)
+    void ticksOfTheFormerRecurrenceRunOrAreCountedAfterAStopAndAnUpdate(Missed missed) {
+        have(0, 2, missed, Duration.ZERO);
+        nodes.pass(10);
+        nodes.stop(0);
+        long last = nodes.lastRun().tick();
+        nodes.runs.clear();
+        nodes.pass(40);
+
+        long changed = nodes.wall(1);
+        have(1, 3_600, missed, Duration.ZERO);
+        nodes.pass(10);
+
+        assertThat(nodes.runs).isNotEmpty().allMatch(run -> run.tick() <= changed + 1);
+        assertThat(nodes.runs.size() + nodes.at(1).job().missed()).isEqualTo((changed + 1 - last) / 2_000);
+    }
+
+    @Test
+    void ticksDuringARunThatOutlastsTheUpdateAreCounted() {
+        have(0, 2, Missed.ONCE, Duration.ofSeconds(30));
+        nodes.until(() -> !nodes.runs.isEmpty());
+        nodes.pass(21);
+
+        have(1, 3_600, Missed.ONCE, Duration.ZERO);
+        nodes.pass(15);
+
+        assertThat(nodes.runs).hasSize(2);
+        assertThat(nodes.lastRun().tick() - nodes.runs.get(0).tick()).isEqualTo(20_000);
+        assertThat(nodes.lastRun().occurrence.missed()).isEqualTo(9);
+    }
+
+    @Test
+    void newRecurrenceDoesNotReachBack() {
+        have(0, 3_600, Missed.ALL, Duration.ZERO);
+        nodes.pass(30);
+        long changed = nodes.wall(1);
+
+        have(1, 2, Missed.ALL, Duration.ZERO);
+        nodes.pass(10);
+
+        assertThat(nodes.runs).hasSizeBetween(4, 5).allMatch(run -> run.tick() > changed);
+    }
+
+    @Test
+    void formerDefinitionIsBackWithinSecondsOfARollback() {
+        have(0, 2, Missed.ONCE, Duration.ZERO);
+        nodes.pass(10);
+        have(1, 1, Missed.ONCE, Duration.ZERO);
+        nodes.pass(12);
+        nodes.stop(1);
+        Run last = nodes.lastRun();
+        nodes.runs.clear();
+
+        nodes.until(() -> !nodes.runs.isEmpty());
+
+        Run next = nodes.lastRun();
+        assertThat(next.begun - last.begun).isLessThan(6_000);
+        assertThat((next.tick() - last.tick()) / 1_000 - 1 - next.occurrence.missed())
+                .as("seconds without a tick that ran or was counted")
+                .isBetween(0L, 2L);
+    }
+
+    private void handle(int node) {
+        nodes.at(node).reminders.handle("topic", nodes.recorded(node, occurrence -> {}));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reminderThatIsScheduledAtEachStartComesForATimeThatItMissed(boolean synchronizedFirst) {
+        handle(0);
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
+        nodes.until(() -> !nodes.runs.isEmpty());
+        long first = nodes.lastRun().tick();
+        nodes.pass(2);
+        nodes.cluster.crash(all());
+        nodes.pass(65);
+        nodes.start(0);
+        nodes.start(1);
+        nodes.pass(synchronizedFirst ? 10 : 0);
+
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
+        handle(0);
+        nodes.pass(30);
+
+        assertThat(nodes.runs).extracting(Run::tick).containsExactly(first, first + 60_000);
+    }
+
+    @Test
+    void nodeThatHasNotReceivedAReminderDoesNotResetIt() {
+        nodes.cluster.crash(node(1));
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
+        long first =
+                nodes.at(0).reminders.list("topic").get(0).next().orElseThrow().toEpochMilli();
+        nodes.until(() -> nodes.wall(0) > first + 1_000);
+
+        assertThat(nodes.start(1).reminders.list("topic")).isEmpty();
+        nodes.await(nodes.at(1).reminders.schedule("topic", "r", EACH_MINUTE));
+        handle(1);
+        nodes.pass(30);
+
+        assertThat(nodes.runs).extracting(Run::tick).containsExactly(first);
+    }
+
+    @Test
+    void nodeWithAnOutdatedDiskDoesNotRepeatWhatCameMeanwhile() {
+        Reminder all = Reminder.every(Duration.ofSeconds(5)).missed(Missed.ALL);
+        handle(0);
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", all));
+        nodes.pass(12);
+        nodes.cluster.crash(node(1));
+        nodes.pass(30);
+
+        nodes.await(nodes.start(1).reminders.schedule("topic", "r", all));
+        nodes.pass(30);
+
+        List<Long> ticks = nodes.runs.stream().map(Run::tick).toList();
+        assertThat(ticks).doesNotHaveDuplicates().isSorted();
+        assertThat(ticks).hasSize((int) ((nodes.lastRun().tick() - ticks.get(0)) / 5_000 + 1));
+    }
+
+    @Test
+    void reminderBeginsAnewAfterACancellationOrWithAnotherRecurrence() {
+        for (String name : List.of("cancelled", "changed")) {
+            nodes.await(nodes.at(0).reminders.schedule("topic", name, EACH_MINUTE));
+        }
+        nodes.pass(70);
+        long again = nodes.wall(0);
+
+        nodes.await(nodes.at(0).reminders.cancel("topic", "cancelled"));
+        nodes.await(nodes.at(0).reminders.schedule("topic", "cancelled", EACH_MINUTE));
+        nodes.await(nodes.at(0).reminders.schedule("topic", "changed", Reminder.every(Duration.ofSeconds(30))));
+        handle(1);
+        nodes.pass(65);
+
+        assertThat(nodes.runs).hasSizeGreaterThan(2).allMatch(run -> run.tick() > again);
+    }
+}

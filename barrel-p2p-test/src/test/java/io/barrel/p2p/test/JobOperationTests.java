@@ -1,0 +1,173 @@
+package io.barrel.p2p.test;
+
+import static io.barrel.p2p.test.NodeChoice.all;
+import static io.barrel.p2p.test.NodeChoice.node;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barrel.p2p.schedule.Job;
+import io.barrel.p2p.schedule.JobOperationException;
+import io.barrel.p2p.schedule.JobOperationException.Reason;
+import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.test.WorkingNodes.Run;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What operators can do with a job, from a node that does not have it. */
+class JobOperationTests {
+
+    private static final int OPERATOR = 2;
+    private static final JobOptions ALL =
+            JobOptions.builder().missed(Missed.ALL).build();
+
+    private final WorkingNodes nodes = new WorkingNodes(3);
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private void have(long seconds, Job job) {
+        for (int node = 0; node < OPERATOR; node++) {
+            nodes.at(node)
+                    .jobs
+                    .schedule("job", Recurrence.every(Duration.ofSeconds(seconds)), ALL, nodes.recorded(node, job));
+        }
+        nodes.pass(5);
+    }
+
+    private void assertRefused(CompletionStage<Void> operation, Reason reason) {
+        assertThatThrownBy(() -> nodes.await(operation))
+                .cause()
+                .isInstanceOfSatisfying(
+                        JobOperationException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
+    }
+
+    @Test
+    void jobRunsNowAndAtItsNextTick() {
+        have(60, occurrence -> nodes.work(Duration.ofSeconds(2)));
+        long tick = nodes.at(OPERATOR).job().next().orElseThrow().toEpochMilli();
+
+        nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
+        nodes.pass(1);
+        assertRefused(nodes.at(OPERATOR).jobs.runNow("job"), Reason.RUNNING);
+        nodes.until(() -> nodes.wall(0) > tick - 500);
+        nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
+        nodes.pass(5);
+
+        assertThat(nodes.runs).hasSize(2);
+        assertThat(nodes.lastRun().tick()).isEqualTo(tick);
+    }
+
+    @Test
+    void pauseOutlastsARestartOfAllNodesAndNothingIsMadeUpFor() {
+        have(2, occurrence -> {});
+        nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
+        nodes.pass(2);
+        nodes.runs.clear();
+        nodes.cluster.crash(all()).start(all());
+        nodes.pass(1);
+        have(2, occurrence -> {});
+        nodes.pass(30);
+
+        assertThat(nodes.runs).isEmpty();
+        assertThat(nodes.at(0).job().next()).isEmpty();
+        assertThat(nodes.at(0).gauge("schedule.jobs", "state", "paused")).isOne();
+
+        nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
+        nodes.pass(10);
+        assertThat(nodes.runs).hasSize(1);
+
+        long resumed = nodes.wall(OPERATOR);
+        nodes.runs.clear();
+        nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
+        nodes.pass(10);
+        assertThat(nodes.runs).hasSize(5).allMatch(run -> run.tick() > resumed);
+        assertThat(nodes.at(0).job().missed()).isZero();
+    }
+
+    @Test
+    void pauseOutlastsANewDefinition() {
+        have(2, occurrence -> {});
+        nodes.await(nodes.at(0).jobs.pause("job"));
+        nodes.pass(1);
+        nodes.runs.clear();
+        nodes.at(OPERATOR)
+                .jobs
+                .schedule("job", Recurrence.every(Duration.ofSeconds(1)), nodes.recorded(OPERATOR, occurrence -> {}));
+        nodes.pass(10);
+
+        assertThat(nodes.at(0).job().recurrence()).isEqualTo("every:PT1S");
+        assertThat(nodes.runs).isEmpty();
+    }
+
+    @Test
+    void interruptedRunFailsAndItsNextAttemptWaitsForTheEndOfAPause() {
+        have(2, occurrence -> nodes.work(Duration.ofHours(1)));
+        Run run = nodes.lastRun();
+
+        nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
+        nodes.pass(1);
+        assertThat(run.ended).isZero();
+        nodes.await(nodes.at(OPERATOR).jobs.interrupt("job"));
+        nodes.pass(20);
+
+        assertThat(nodes.at(OPERATOR).job().lastRun().flatMap(JobRun::error))
+                .hasValue("it was interrupted by an operator");
+        assertThat(nodes.runs).containsExactly(run);
+        assertRefused(nodes.at(OPERATOR).jobs.interrupt("job"), Reason.NOT_RUNNING);
+
+        nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
+        nodes.pass(20);
+        assertThat(nodes.runs).extracting(Run::tick).containsExactly(run.tick(), run.tick());
+        assertThat(nodes.lastRun().ended).isZero();
+    }
+
+    @Test
+    void handlerOfAReminderIsInterruptedAndComesAgainElsewhere() {
+        for (int node = 0; node < OPERATOR; node++) {
+            nodes.at(node)
+                    .reminders
+                    .handle("topic", nodes.recorded(node, occurrence -> nodes.work(Duration.ofHours(1))));
+        }
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", Reminder.in(Duration.ofSeconds(8))));
+        nodes.pass(10);
+
+        nodes.await(nodes.at(OPERATOR).reminders.interrupt("topic", "r"));
+        nodes.pass(2);
+
+        assertThat(nodes.runs).extracting(run -> run.node).containsExactlyInAnyOrder(0, 1);
+        assertRefused(nodes.at(OPERATOR).reminders.interrupt("topic", "other"), Reason.NOT_RUNNING);
+    }
+
+    @Test
+    void commandsThatCrossTheRunsRepeatNoTick() {
+        have(1, occurrence -> {});
+        for (int offset = -12; offset <= 16; offset++) {
+            nodes.pass(1);
+            nodes.cluster.settle(Duration.ofMillis(2_000 - nodes.wall(0) % 1_000 + offset));
+            nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
+            nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
+        }
+
+        assertThat(nodes.runs).extracting(Run::tick).hasSizeGreaterThan(50).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void operationsThatCannotTakeEffectAreRefused() {
+        assertRefused(nodes.at(OPERATOR).jobs.pause("job"), Reason.UNKNOWN_JOB);
+        have(60, occurrence -> {});
+        nodes.stop(0);
+        nodes.stop(1);
+        assertRefused(nodes.at(OPERATOR).jobs.runNow("job"), Reason.NO_NODE);
+        nodes.cluster.contactsAre(node(OPERATOR)).partition(node(0));
+        assertRefused(nodes.start(0).jobs.pause("job"), Reason.NOT_SYNCHRONIZED);
+    }
+}

@@ -1,0 +1,171 @@
+package io.barrel.p2p.test;
+
+import static io.barrel.p2p.test.NodeChoice.node;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.JobUnattended;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Jobs that are turned off, and jobs with a fixed or an initial delay. */
+class JobTimingTests {
+
+    private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
+
+    private final WorkingNodes nodes = new WorkingNodes(2);
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private void have(int node) {
+        nodes.at(node)
+                .jobs
+                .schedule(
+                        "job",
+                        Recurrence.every(Duration.ofSeconds(2)),
+                        JobOptions.builder().missed(Missed.ALL).build(),
+                        nodes.recorded(node, occurrence -> {}));
+        nodes.pass(10);
+    }
+
+    private WorkingNodes.Application restart(int node) {
+        nodes.stop(node);
+        return nodes.start(node);
+    }
+
+    private void assertNoTickIsMissing() {
+        assertThat(nodes.runs)
+                .hasSize((int) ((nodes.lastRun().tick() - nodes.runs.get(0).tick()) / 2_000 + 1));
+    }
+
+    @Test
+    void jobThatWasOffEverywhereIsNotUnattendedAndMakesUpForNothing() {
+        have(0);
+        have(1);
+        for (int node = 0; node < 2; node++) {
+            restart(node).jobs.turnOff("job");
+            nodes.pass(10);
+        }
+        nodes.pass(130);
+
+        assertThat(nodes.at(0).gauge("schedule.jobs", "state", "off")).isOne();
+        assertThat(nodes.events).noneMatch(JobUnattended.class::isInstance);
+
+        nodes.runs.clear();
+        restart(0);
+        long on = nodes.wall(0);
+        have(0);
+        assertThat(nodes.runs).isNotEmpty().allMatch(run -> run.tick() > on && run.occurrence.missed() == 0);
+        assertThat(nodes.at(1).job().isOff()).isFalse();
+    }
+
+    @Test
+    void jobThatIsOffOnSomeNodesStillMakesUpForARestartOfTheOthers() {
+        nodes.at(0).jobs.turnOff("job");
+        restart(1);
+        have(1);
+        nodes.stop(1);
+        nodes.pass(30);
+        assertThat(nodes.at(0).gauge("schedule.jobs", "state", "unattended")).isOne();
+
+        nodes.start(1);
+        have(1);
+        assertNoTickIsMissing();
+    }
+
+    @Test
+    void jobThatWasOffOnSomeNodesForLongMakesUpForADeploymentOfAll() {
+        have(1);
+        restart(0).jobs.turnOff("job");
+        nodes.pass(31 * 60);
+        nodes.stop(1);
+        restart(0).jobs.turnOff("job");
+        nodes.pass(40);
+
+        nodes.start(1);
+        have(1);
+        assertNoTickIsMissing();
+    }
+
+    @Test
+    void fixedDelayCountsFromTheEndOfTheLastRunOnAnyNode() {
+        long start = nodes.wall(0);
+        for (int node = 0; node < 2; node++) {
+            nodes.at(node)
+                    .jobs
+                    .schedule(
+                            "job",
+                            Recurrence.fixedDelay(TEN_SECONDS),
+                            nodes.recorded(node, occurrence -> nodes.work(Duration.ofSeconds(13))));
+        }
+        nodes.until(() -> nodes.runs.size() == 2 && nodes.lastRun().ended != 0);
+        nodes.pass(1);
+        nodes.stop(nodes.lastRun().node);
+        nodes.until(() -> nodes.runs.size() == 4);
+
+        assertThat(nodes.runs.get(0).begun - start).isLessThan(2_000);
+        for (int i = 1; i < 4; i++) {
+            assertThat(nodes.runs.get(i).begun - nodes.runs.get(i - 1).ended).isBetween(10_000L, 10_100L);
+        }
+        assertThat(nodes.at(nodes.lastRun().node).job().missed()).isZero();
+    }
+
+    @Test
+    void changeToAFixedDelayCountsTheTicksThatWereMissedBefore() {
+        have(0);
+        nodes.stop(0);
+        nodes.pass(20);
+        nodes.runs.clear();
+        nodes.at(1).jobs.schedule("job", Recurrence.fixedDelay(TEN_SECONDS), nodes.recorded(1, occurrence -> {}));
+        nodes.until(() -> nodes.runs.size() == 2);
+
+        assertThat(nodes.runs.get(0).occurrence.missed()).isBetween(9, 10);
+        assertThat(nodes.lastRun().begun - nodes.runs.get(0).ended).isBetween(10_000L, 10_100L);
+    }
+
+    @Test
+    void nodeBeginsNoRunDuringItsInitialDelayWhileOthersDo() {
+        JobOptions delayed =
+                JobOptions.builder().initialDelay(Duration.ofSeconds(30)).build();
+        Recurrence recurrence = Recurrence.fixedDelay(Duration.ofSeconds(1));
+        long[] start = new long[2];
+        for (int node = 0; node < 2; node++) {
+            start[node] = nodes.wall(node);
+            nodes.at(node).jobs.schedule("job", recurrence, delayed, nodes.recorded(node, occurrence -> {}));
+            nodes.pass(20);
+        }
+        assertThat(nodes.runs.get(0).begun - start[0]).isBetween(30_000L, 31_500L);
+
+        nodes.stop(0);
+        nodes.runs.clear();
+        nodes.pass(5);
+        assertThat(nodes.at(1).gauge("schedule.jobs", "state", "unattended")).isZero();
+        nodes.pass(10);
+        assertThat(nodes.runs.get(0).begun - start[1]).isBetween(30_000L, 31_500L);
+    }
+
+    @Test
+    void whatAFixedDelayCannotDoIsRefused() {
+        Recurrence delay = Recurrence.fixedDelay(TEN_SECONDS);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> nodes.at(0)
+                        .jobs
+                        .schedule(
+                                "job",
+                                delay,
+                                JobOptions.builder().missed(Missed.SKIP).build(),
+                                occurrence -> {}))
+                .withMessageContaining("misses no ticks");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> nodes.at(0).reminders.schedule("topic", "r", Reminder.every(delay)))
+                .withMessageContaining("cannot have a fixed delay");
+    }
+}
