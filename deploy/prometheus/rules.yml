@@ -137,6 +137,20 @@ groups:
           description: "The last run of {{ $value | humanize }} jobs failed, and none has succeeded for five minutes."
           runbook: docs/how-to/monitoring.md#barrelp2pjobfailing
 
+      - alert: BarrelP2pRunOverrunning
+        # The state of the job also covers runs on nodes of e3651f1, which have neither of the other two gauges.
+        expr: >-
+          max by (job) (barrel_p2p_schedule_overrunning) > 0
+          or max by (job) (barrel_p2p_reminder_overrunning) > 0
+          or max by (job) (barrel_p2p_schedule_jobs{state="overrunning"}) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Jobs or reminders of {{ $labels.job }} hang"
+          description: "For five minutes a run has outlasted its next tick or ignored its interrupt."
+          runbook: docs/how-to/monitoring.md#barrelp2prunoverrunning
+
       - alert: BarrelP2pRemindersOverdue
         expr: min by (job) (barrel_p2p_reminder_reminders{state="overdue"}) > 0
         for: 10m

@@ -365,6 +365,48 @@ tests:
         alertname: BarrelP2pStoreFailing
         exp_alerts: []
 
+  - name: runs that hang for twenty minutes, and jobs that are paused or turned off
+    interval: 1m
+    input_series:
+      - series: 'barrel_p2p_schedule_overrunning{job="jobs",instance="a"}'
+        values: "1x20 0x20"
+      - series: 'barrel_p2p_reminder_overrunning{job="reminders",instance="a"}'
+        values: "1x20 0x20"
+      - series: 'barrel_p2p_schedule_jobs{job="mixed",instance="a",state="overrunning"}'
+        values: "1x20 0x20"
+      - series: 'barrel_p2p_schedule_jobs{job="quiet",instance="a",state="off"}'
+        values: "1x40"
+      - series: 'barrel_p2p_schedule_jobs{job="quiet",instance="a",state="paused"}'
+        values: "1x40"
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: BarrelP2pRunOverrunning
+        exp_alerts: []
+      - eval_time: 15m
+        alertname: BarrelP2pRunOverrunning
+        exp_alerts:
+          - exp_labels: { severity: warning, job: jobs }
+            exp_annotations:
+              summary: Jobs or reminders of jobs hang
+              description: "For five minutes a run has outlasted its next tick or ignored its interrupt."
+              runbook: docs/how-to/monitoring.md#barrelp2prunoverrunning
+          - exp_labels: { severity: warning, job: reminders }
+            exp_annotations:
+              summary: Jobs or reminders of reminders hang
+              description: "For five minutes a run has outlasted its next tick or ignored its interrupt."
+              runbook: docs/how-to/monitoring.md#barrelp2prunoverrunning
+          - exp_labels: { severity: warning, job: mixed }
+            exp_annotations:
+              summary: Jobs or reminders of mixed hang
+              description: "For five minutes a run has outlasted its next tick or ignored its interrupt."
+              runbook: docs/how-to/monitoring.md#barrelp2prunoverrunning
+      - eval_time: 25m
+        alertname: BarrelP2pRunOverrunning
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: BarrelP2pJobUnattended
+        exp_alerts: []
+
   - name: a job that no node has any more, until that was told for a day
     interval: 1m
     input_series:

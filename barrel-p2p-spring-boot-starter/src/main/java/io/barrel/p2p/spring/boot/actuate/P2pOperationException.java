@@ -44,6 +44,11 @@ public final class P2pOperationException extends RuntimeException {
         return new P2pOperationException(404, error, reason);
     }
 
+    /** The present state of the cluster does not allow it: 409. */
+    public static P2pOperationException conflict(String error, String reason) {
+        return new P2pOperationException(409, error, reason);
+    }
+
     /** The node cannot do it now, or the operation failed: 503. */
     public static P2pOperationException unavailable(String error, String reason) {
         return new P2pOperationException(503, error, reason);

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.Schedules;
+import io.barrel.p2p.spring.boot.actuate.OperationAudit;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
@@ -43,7 +44,7 @@ public final class P2pScheduleAutoConfiguration {
     @Bean
     @Order(66)
     @ConditionalOnBean(P2pEndpoint.class)
-    ScheduleContributor p2pScheduleContributor(BarrelP2p node, Schedules schedules) {
-        return new ScheduleContributor(node, schedules);
+    ScheduleContributor p2pScheduleContributor(BarrelP2p node, Schedules schedules, OperationAudit audit) {
+        return new ScheduleContributor(node, schedules, audit);
     }
 }

@@ -12,7 +12,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * Schedules a method of a bean. Each time, it runs on one of the nodes that have the bean. {@code @EnableScheduling} is
  * not needed.
  *
- * <p>Set either {@link #cron} with a {@link #zone}, or {@link #fixedRate}. The method must return nothing, and may take
+ * <p>Set either {@link #cron} with a {@link #zone}, {@link #fixedRate} or {@link #fixedDelay}.
+ * The method must return nothing, and may take
  * an {@link io.barrel.p2p.schedule.Occurrence}. It is called on a thread for jobs, and may block for as long as the
  * work takes. If it throws, it is called again later. If its node dies, another node calls it again. If the annotation
  * cannot work on a method, the application does not start, and an
@@ -32,7 +33,8 @@ public @interface P2pScheduled {
 
     /**
      * A cron expression as in {@code @Scheduled}: second, minute, hour, day of month, month and day of week, or a macro
-     * such as {@code @daily}. {@code -} turns the job off on this node.
+     * such as {@code @daily}. {@code -} turns the job off on this node. A job that was turned off on all nodes does not
+     * make up for that time.
      *
      * <p>When clocks change, an expression with {@code *} as hour follows elapsed time. Any other expression runs once
      * for each of its local times: if the time occurs twice, the first time; if it is skipped, at the first moment
@@ -51,6 +53,22 @@ public @interface P2pScheduled {
      * the nodes were started.
      */
     String fixedRate() default "";
+
+    /**
+     * The time from the end of one run to the beginning of the next, on whichever node, at least a second. The first run of
+     * a new job begins at once; a restart does not cause a run. Cannot be combined with {@link #missed} and
+     * {@link #notLaterThan}.
+     */
+    String fixedDelay() default "";
+
+    /** How long after its start a node begins no run of the job, at most a day. Other nodes run it meanwhile. */
+    String initialDelay() default "";
+
+    /**
+     * How long an attempt may take, at least a second; no limit if empty. Then its thread is interrupted, and it counts as
+     * failed. If it has not ended 10 s later, other nodes go on with the job beside it.
+     */
+    String timeout() default "";
 
     /** What happens to runs that no node could begin in time. */
     Missed missed() default Missed.ONCE;

@@ -9,8 +9,11 @@ import io.barrel.p2p.spring.boot.method.Registration;
 import io.barrel.p2p.spring.boot.replica.StateUser;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -25,6 +28,7 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> implemen
 
     private final Supplier<Schedules> schedules;
     private final Map<String, ScheduledMethod> jobs = new TreeMap<>();
+    private final Set<String> turnedOff = new TreeSet<>();
 
     P2pScheduledRegistrar(ConfigurableListableBeanFactory beans, Supplier<Schedules> schedules) {
         super(beans, P2pScheduled.class, PHASE);
@@ -36,6 +40,9 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> implemen
         methods.forEach((method, annotation) -> {
             String name = method.resolve("name", annotation.name(), NAMES::group, NAME_REMEDY);
             ScheduledMethod job = ScheduledMethod.of(method, annotation, name);
+            if (job == null) {
+                turnedOff.add(name);
+            }
             ScheduledMethod other = job == null ? null : jobs.putIfAbsent(name, job);
             if (other != null) {
                 throw method.invalid(
@@ -54,8 +61,12 @@ final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> implemen
 
     @Override
     protected List<Registration> registrations() {
-        return jobs.values().stream()
-                .map(job -> new Registration(job.method().name(), () -> declare(job)))
+        return Stream.concat(
+                        jobs.values().stream()
+                                .map(job -> new Registration(job.method().name(), () -> declare(job))),
+                        turnedOff.stream()
+                                .map(name -> new Registration(
+                                        "the job " + name, () -> schedules.get().turnOff(name)::close)))
                 .toList();
     }
 

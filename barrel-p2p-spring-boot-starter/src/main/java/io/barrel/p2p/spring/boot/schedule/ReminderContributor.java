@@ -15,7 +15,7 @@ import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
 import java.util.Map;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
-/** Shows which reminders are to come, and lets an operator cancel them or have them come at once. */
+/** Shows which reminders are to come, and lets an operator cancel them, have them come at once or interrupt their handlers. */
 @RegisterReflectionForBinding({
     RemindersDescriptor.class,
     RemindersDescriptor.Content.class,
@@ -64,7 +64,14 @@ final class ReminderContributor implements EndpointContributor {
                                 + "' to come, or its handler is at work.");
             }
             audit.record("P2P_REMINDER_CHANGED", Map.of("topic", topic, "reminder", name, "change", change));
-            return new RemindersDescriptor.Change(topic, name, change.equals("cancel") ? "cancelled" : "hurried");
+            return new RemindersDescriptor.Change(
+                    topic,
+                    name,
+                    switch (change) {
+                        case "cancel" -> "cancelled";
+                        case "now" -> "hurried";
+                        default -> "interrupted";
+                    });
         });
     }
 
@@ -73,8 +80,13 @@ final class ReminderContributor implements EndpointContributor {
             return switch (change) {
                 case "cancel" -> await(reminders.cancel(topic, name)) != Cancelled.NOT_FOUND;
                 case "now" -> await(reminders.comeNow(topic, name));
+                case "interrupt" -> {
+                    JobCalls.await(reminders.interrupt(topic, name));
+                    yield true;
+                }
                 default ->
-                    throw P2pOperationException.badRequest("malformed_input", "'change' must be 'cancel' or 'now'.");
+                    throw P2pOperationException.badRequest(
+                            "malformed_input", "'change' must be 'cancel', 'now' or 'interrupt'.");
             };
         } catch (IllegalArgumentException e) {
             throw P2pOperationException.badRequest("malformed_input", e.getMessage() + ".");

@@ -36,4 +36,10 @@ public @interface ReminderListener {
     /** The topic; {@code ${…}} and {@code #{…}} are resolved at start-up. */
     @AliasFor("value")
     String topic() default "";
+
+    /**
+     * How long the method may take for a reminder without a {@linkplain io.barrel.p2p.schedule.Reminder#timeout timeout} of
+     * its own, as {@link P2pScheduled#timeout}; no limit if empty.
+     */
+    String timeout() default "";
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
@@ -12,6 +13,7 @@ import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.Registration;
 import io.barrel.p2p.spring.boot.replica.StateUser;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,7 +33,10 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> 
 
     private final Supplier<Reminders> reminders;
     private final Supplier<@Nullable PayloadConverter> converter;
-    private final Map<String, BeanMethod<Occurrence>> methods = new TreeMap<>();
+    private final Map<String, Handler> methods = new TreeMap<>();
+
+    private record Handler(
+            BeanMethod<Occurrence> method, @Nullable Duration timeout) {}
 
     ReminderListenerRegistrar(
             ConfigurableListableBeanFactory beans,
@@ -58,10 +63,14 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> 
             if (method.parameterTypes().contains(NodeId.class)) {
                 throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.", null);
             }
-            BeanMethod<Occurrence> other = methods.putIfAbsent(topic, method.bind(arguments.of(method)));
+            Handler other = methods.putIfAbsent(
+                    topic,
+                    new Handler(
+                            method.bind(arguments.of(method)), ScheduledMethod.timeout(method, annotation.timeout())));
             if (other != null) {
                 throw method.invalid(
-                        "handles the topic '" + topic + "', and so does " + other.name(),
+                        "handles the topic '" + topic + "', and so does "
+                                + other.method().name(),
                         "Give each its own topic.",
                         null);
             }
@@ -76,14 +85,18 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> 
     @Override
     protected List<Registration> registrations() {
         return methods.entrySet().stream()
-                .map(handler ->
-                        new Registration(handler.getValue().name(), () -> handle(handler.getKey(), handler.getValue())))
+                .map(handler -> new Registration(
+                        handler.getValue().method().name(), () -> handle(handler.getKey(), handler.getValue())))
                 .toList();
     }
 
-    private Subscription handle(String topic, BeanMethod<Occurrence> method) {
+    private Subscription handle(String topic, Handler handler) {
+        Job job = occurrence -> ScheduledMethod.call(handler.method(), occurrence);
+        Duration timeout = handler.timeout();
         try {
-            return reminders.get().handle(topic, occurrence -> ScheduledMethod.call(method, occurrence));
+            return timeout == null
+                    ? reminders.get().handle(topic, job)
+                    : reminders.get().handle(topic, timeout, job);
         } catch (IllegalArgumentException e) {
             throw new IllegalStateException(e.getMessage(), e); // the application already handles that topic
         }

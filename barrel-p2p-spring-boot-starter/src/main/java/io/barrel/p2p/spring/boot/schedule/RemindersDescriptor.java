@@ -42,6 +42,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
      * @param waiting how many reminders are to come, without those that are overdue
      * @param overdue how many should have come more than a minute ago
      * @param failed how many were given up
+     * @param overrunning how many have a handler at work that takes too long
      * @param next when the next one comes, which has passed if one is overdue; null if there is none
      */
     public record Topic(
@@ -50,6 +51,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
             long waiting,
             long overdue,
             long failed,
+            long overrunning,
             @Nullable Instant next) {
 
         private static Topic of(TopicStatus topic) {
@@ -59,6 +61,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
                     topic.waiting(),
                     topic.overdue(),
                     topic.failed(),
+                    topic.overrunning(),
                     topic.next().orElse(null));
         }
     }
@@ -106,6 +109,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
      * @param attempts how many attempts the present occurrence has had
      * @param overdue whether it should have come more than a minute ago
      * @param failed whether it was given up
+     * @param overrunning whether its handler takes too long
      * @param lastRun the last time that it came; null if none is known
      */
     public record Entry(
@@ -116,6 +120,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
             int attempts,
             boolean overdue,
             boolean failed,
+            boolean overrunning,
             SchedulesDescriptor.@Nullable Run lastRun) {
 
         private static Entry of(ReminderStatus reminder) {
@@ -127,6 +132,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
                     reminder.attempts(),
                     reminder.isOverdue(),
                     reminder.isFailed(),
+                    reminder.isOverrunning(),
                     reminder.lastRun().map(SchedulesDescriptor.Run::of).orElse(null));
         }
     }
@@ -134,7 +140,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
     /**
      * What an operator has done.
      *
-     * @param change {@code cancelled} or {@code hurried}
+     * @param change {@code cancelled}, {@code hurried} or {@code interrupted}
      */
     public record Change(String topic, String reminder, String change) implements OperationResponseBody {}
 }

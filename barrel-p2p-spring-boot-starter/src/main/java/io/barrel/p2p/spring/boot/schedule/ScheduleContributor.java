@@ -1,25 +1,32 @@
 package io.barrel.p2p.spring.boot.schedule;
 
 import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
+import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
 import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
+import io.barrel.p2p.spring.boot.actuate.OperationAudit;
+import io.barrel.p2p.spring.boot.actuate.OperationCall;
 import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
-/** Shows when jobs run, and how their last runs ended. */
-@RegisterReflectionForBinding(SchedulesDescriptor.class)
+/** Shows when jobs run, and how their last runs ended, and lets an operator run, interrupt, pause and resume them. */
+@RegisterReflectionForBinding({SchedulesDescriptor.class, SchedulesDescriptor.Change.class})
 final class ScheduleContributor implements EndpointContributor {
 
     private final BarrelP2p node;
     private final Schedules schedules;
+    private final OperationAudit audit;
 
-    ScheduleContributor(BarrelP2p node, Schedules schedules) {
+    ScheduleContributor(BarrelP2p node, Schedules schedules, OperationAudit audit) {
         this.node = node;
         this.schedules = schedules;
+        this.audit = audit;
     }
 
     @Override
@@ -27,6 +34,7 @@ final class ScheduleContributor implements EndpointContributor {
         endpoint.line("schedules", () -> schedules.jobs().size());
         endpoint.section("schedules", () -> SchedulesDescriptor.of(schedules.jobs()));
         endpoint.entries("schedules/{job}", "schedule", this::job);
+        endpoint.operation("schedules/{job}", "changeJob", this::change, "change");
     }
 
     private SchedulesDescriptor.Scheduled job(String name) {
@@ -36,5 +44,31 @@ final class ScheduleContributor implements EndpointContributor {
             }
         }
         throw absent(node, "unknown_job", "The cluster has no job '" + P2pOperationException.shown(name) + "'.");
+    }
+
+    private SchedulesDescriptor.Change change(OperationCall call) {
+        String job = call.entry();
+        String change = call.required("change");
+        return whileRunning(node, () -> {
+            JobCalls.await(begin(job, change));
+            audit.record("P2P_JOB_CHANGED", Map.of("job", job, "change", change));
+            return new SchedulesDescriptor.Change(job, change);
+        });
+    }
+
+    private CompletionStage<Void> begin(String job, String change) {
+        try {
+            return switch (change) {
+                case "now" -> schedules.runNow(job);
+                case "interrupt" -> schedules.interrupt(job);
+                case "pause" -> schedules.pause(job);
+                case "resume" -> schedules.resume(job);
+                default ->
+                    throw P2pOperationException.badRequest(
+                            "malformed_input", "'change' must be 'now', 'interrupt', 'pause' or 'resume'.");
+            };
+        } catch (IllegalArgumentException e) {
+            throw P2pOperationException.badRequest("malformed_input", e.getMessage() + ".");
+        }
     }
 }

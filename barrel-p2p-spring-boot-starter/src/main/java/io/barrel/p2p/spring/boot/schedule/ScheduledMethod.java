@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.spring.boot.leader.LeaderOnly;
@@ -14,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 record ScheduledMethod(String name, Recurrence recurrence, JobOptions options, BeanMethod<Occurrence> method)
         implements Job {
 
-    private static final String WHEN = "Set either cron and zone, or fixedRate.";
+    private static final String WHEN = "Set either cron and zone, or fixedRate, or fixedDelay.";
     private static final String ZONE =
             "Set the time zone, such as zone = \"Europe/Berlin\" or \"UTC\": nodes may have different" + " defaults.";
 
@@ -79,24 +81,28 @@ record ScheduledMethod(String name, Recurrence recurrence, JobOptions options, B
     private static @Nullable Recurrence recurrence(AnnotatedMethod method, P2pScheduled annotation) {
         String cron = text(method, "cron expression", annotation.cron(), WHEN);
         String rate = text(method, "fixedRate", annotation.fixedRate(), WHEN);
-        if (cron.isEmpty() == rate.isEmpty()) {
-            throw method.invalid(
-                    cron.isEmpty() ? "does not say when to run" : "has a cron expression and a fixedRate", WHEN, null);
-        }
+        String delay = text(method, "fixedDelay", annotation.fixedDelay(), WHEN);
+        requireOne(method, cron, rate, delay);
         if (cron.equals(Scheduled.CRON_DISABLED)) {
             return null;
         }
         String zone = text(method, "zone", annotation.zone(), ZONE);
-        if (!rate.isEmpty()) {
+        if (cron.isEmpty()) {
+            String what = rate.isEmpty() ? "fixedDelay" : "fixedRate";
             if (!zone.isEmpty()) {
-                throw method.invalid("has a zone, which a fixedRate does not need", "Remove the zone.", null);
+                throw method.invalid("has a zone, which a " + what + " does not need", "Remove the zone.", null);
+            }
+            if (rate.isEmpty()
+                    && (annotation.missed() != Missed.ONCE
+                            || !annotation.notLaterThan().isEmpty())) {
+                throw method.invalid("has a fixedDelay, which misses no runs", "Remove missed and notLaterThan.", null);
             }
             return checked(
                     method,
-                    "fixedRate",
-                    rate,
+                    what,
+                    rate + delay,
                     "Set a time of at least a second, such as 15m.",
-                    () -> Recurrence.every(duration(rate)));
+                    () -> rate.isEmpty() ? Recurrence.fixedDelay(duration(delay)) : Recurrence.every(duration(rate)));
         }
         if (zone.isEmpty()) {
             throw method.invalid("has a cron expression without a zone", ZONE, null);
@@ -117,9 +123,52 @@ record ScheduledMethod(String name, Recurrence recurrence, JobOptions options, B
         return recurrence;
     }
 
+    private static void requireOne(AnnotatedMethod method, String cron, String rate, String delay) {
+        List<String> given = new ArrayList<>();
+        if (!cron.isEmpty()) {
+            given.add("a cron expression");
+        }
+        if (!rate.isEmpty()) {
+            given.add("a fixedRate");
+        }
+        if (!delay.isEmpty()) {
+            given.add("a fixedDelay");
+        }
+        if (given.size() != 1) {
+            throw method.invalid(
+                    given.isEmpty() ? "does not say when to run" : "has " + String.join(" and ", given), WHEN, null);
+        }
+    }
+
+    /** Reads the timeout of a job or a listener; null if it has none. */
+    static @Nullable Duration timeout(AnnotatedMethod method, String attribute) {
+        String timeout = text(method, "timeout", attribute, "Set the property.");
+        return timeout.isEmpty()
+                ? null
+                : checked(
+                                method,
+                                "timeout",
+                                timeout,
+                                "Set a time of at least a second, such as 10m.",
+                                () -> JobOptions.builder()
+                                        .timeout(duration(timeout))
+                                        .build())
+                        .timeout();
+    }
+
     private static JobOptions options(AnnotatedMethod method, P2pScheduled annotation) {
         String limit = text(method, "notLaterThan", annotation.notLaterThan(), "Set the property.");
-        JobOptions.Builder options = JobOptions.builder().missed(annotation.missed());
+        JobOptions.Builder options =
+                JobOptions.builder().missed(annotation.missed()).timeout(timeout(method, annotation.timeout()));
+        String initial = text(method, "initialDelay", annotation.initialDelay(), "Set the property.");
+        if (!initial.isEmpty()) {
+            checked(
+                    method,
+                    "initialDelay",
+                    initial,
+                    "Set a time of at most a day, such as 30s.",
+                    () -> options.initialDelay(duration(initial)).build());
+        }
         checked(
                 method,
                 "number of attempts",

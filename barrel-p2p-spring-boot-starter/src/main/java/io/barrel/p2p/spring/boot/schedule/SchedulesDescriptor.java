@@ -33,6 +33,10 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
      * @param next when it runs next; null if that is never, or not known yet
      * @param attempts how many attempts the present occurrence has had
      * @param missed how many ticks were left out
+     * @param overrunning whether a run takes too long
+     * @param off whether it is turned off on all nodes
+     * @param pausedSince when an operator paused it; null if it is not paused
+     * @param pauseIgnoredBy the nodes of e3651f1 that would end the pause; null if there are none
      * @param lastRun the last run that ended; null if none is known
      * @param lastFailure the last run that failed; null if none is known
      * @param lastRuns the last runs that ended, the latest first; null in the list of all jobs, which would be long
@@ -45,6 +49,10 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
             @Nullable Instant next,
             int attempts,
             long missed,
+            boolean overrunning,
+            boolean off,
+            @Nullable Instant pausedSince,
+            @Nullable List<String> pauseIgnoredBy,
             @Nullable Run lastRun,
             @Nullable Run lastFailure,
             @Nullable List<Run> lastRuns)
@@ -69,6 +77,15 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
                     job.next().orElse(null),
                     job.attempts(),
                     job.missed(),
+                    job.isOverrunning(),
+                    job.isOff(),
+                    job.pausedSince().orElse(null),
+                    job.pauseIgnoredBy().isEmpty()
+                            ? null
+                            : job.pauseIgnoredBy().stream()
+                                    .limit(LIMIT)
+                                    .map(NodeId::value)
+                                    .toList(),
                     job.lastRun().map(Run::of).orElse(null),
                     job.lastFailure().map(Run::of).orElse(null),
                     lastRuns);
@@ -118,4 +135,11 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
                     run.isGivenUp());
         }
     }
+
+    /**
+     * What an operator has done.
+     *
+     * @param change as it was asked for
+     */
+    public record Change(String job, String change) implements OperationResponseBody {}
 }

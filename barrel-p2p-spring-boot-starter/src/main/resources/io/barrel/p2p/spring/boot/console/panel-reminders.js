@@ -3,7 +3,7 @@
 import {Choice, entry} from "./choice.js";
 import {element, mark, moment, outOf} from "./dom.js";
 import {isOneSegment, mayOperate, operations} from "./operation.js";
-import {lastRuns, schedule, words} from "./runs.js";
+import {lastRuns, running, schedule, words} from "./runs.js";
 import {Table} from "./table.js";
 
 export const reminders = {
@@ -18,7 +18,7 @@ export const reminders = {
             empty: "None waits, and no node handles any. A method with @ReminderListener does.",
             key: (topic) => topic.topic,
             columns: [
-                {title: "Topic", of: (topic) => topic.topic},
+                {title: "Topic", of: name},
                 {title: "Next", of: (topic) => (topic.next ? moment(topic.next) : "–")},
                 {title: "Waiting", of: (topic) => `${topic.waiting}`, kind: "number"},
                 {title: "Overdue", of: (topic) => counted(topic.overdue), kind: "number"},
@@ -78,13 +78,17 @@ export const reminders = {
 /** The topic whose reminders are shown. */
 let chosen = null;
 
+function name({topic, overrunning}) {
+    return overrunning > 0 ? words(topic, mark(`${overrunning} running too long`, "bad")) : topic;
+}
+
 function counted(count) {
     return count > 0 ? mark(`${count}`, "bad") : "0";
 }
 
-function state({runningAt, failed, overdue, next}) {
+function state({runningAt, overrunning, failed, overdue, next}) {
     if (runningAt) {
-        return words(runningAt, mark("running", "good"));
+        return running({runningAt, overrunning});
     }
     if (failed) {
         return mark("failed", "bad");
@@ -107,7 +111,15 @@ function changes({may, topic, reminder, runningAt, failed, next}, button) {
         text: "This reminder does not come any more, on any node. A handler that is at work goes on.",
         told: () => "It does not come any more.",
     }, "Remove");
-    return runningAt ? remove : words(button({
+    if (runningAt) {
+        return words(button({
+            ...change("interrupt"),
+            title: `Interrupt ${reminder}`,
+            text: "The thread of its handler is interrupted, and the attempt counts as failed. If attempts are left, the reminder comes again.",
+            told: () => "Its node interrupts the handler.",
+        }, "Interrupt"), remove);
+    }
+    return words(button({
         ...change("now"),
         title: `Run ${reminder} now`,
         text: "One of the nodes that handle the topic gets this reminder at once. If it repeats, its next time stays as it is.",

@@ -24,10 +24,19 @@ export function lastRuns(ofTopic) {
     });
 }
 
-/** `every:PT1H30M` as `every 1h30m`, and a cron expression without the word. */
+/** `every:PT1H30M` as `every 1h30m`, `fixed-delay:PT5M` as `5m after each run`, and a cron expression without the word. */
 export function schedule(recurrence) {
+    const [, delay] = /^fixed-delay:PT(.+)/.exec(recurrence) ?? [];
+    if (delay) {
+        return `${delay.toLowerCase()} after each run`;
+    }
     const [, interval] = /^every:PT(.+)/.exec(recurrence) ?? [];
     return interval ? `every ${interval.toLowerCase()}` : recurrence.replace(/^cron:/, "");
+}
+
+/** A run that is under way. */
+export function running({runningAt, overrunning}) {
+    return words(runningAt, overrunning ? mark("running too long", "bad") : mark("running", "good"));
 }
 
 /** Several things beside each other. */

@@ -69,7 +69,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
 
     private static final String INVOICES = """
             {"job": "invoices", "recurrence": "every:PT15M", "nodes": ["orders@a", "orders@b"], "runningAt": "orders@b",
-             "next": "2026-01-02T03:04:05Z", "attempts": 1, "missed": 4,
+             "next": "2026-01-02T03:04:05Z", "attempts": 1, "missed": 4, "overrunning": false, "off": false,
              "lastRun": {"scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@a", "startedAt": "2026-01-02T03:04:05Z",
                          "tookMillis": 1500, "attempt": 3, "givenUp": false},
              "lastFailure": {"scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@c", "startedAt": "2026-01-02T03:04:05Z",
@@ -151,12 +151,14 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
         assertJson(get("/schedules/invoices"), INVOICES.formatted(INVOICES_RAN));
         assertJson(get("/reminders"), """
                 {"topics": [{"topic": "trial-ends", "nodes": ["orders@b"], "waiting": 1, "overdue": 0, "failed": 0,
+                             "overrunning": 0,
                              "next": "2026-01-02T03:04:05Z"}],
                  "total": 1}""");
         assertJson(get("/reminders/trial-ends"), """
                 {"topic": "trial-ends", "nodes": ["orders@b"],
                  "reminders": [
                    {"reminder": "alice", "next": "2026-01-02T03:04:05Z", "attempts": 2, "overdue": false, "failed": false,
+                    "overrunning": false,
                     "lastRun": {"scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@c",
                                 "startedAt": "2026-01-02T03:04:05Z", "tookMillis": 1500, "attempt": 2,
                                 "error": "no paper", "givenUp": false}}],

@@ -85,6 +85,7 @@ class P2pEndpointJmxTests {
                             "distrust",
                             "revoke",
                             "resign",
+                            "changeJob",
                             "changeReminder",
                             "changeMap",
                             "evict",

@@ -269,10 +269,24 @@ class ConsoleIT extends InBrowserTest {
         String midnight = "\\d+ \\w+, 00:00:00";
         awaitPage(() -> assertThat(page().rows("jobs", JOBS))
                 .hasSize(2)
-                .anyMatch(row -> row.matches("invoices \\| every 24h \\| " + midnight + " \\| – \\| – \\| 0 \\| –"))
+                .anyMatch(row ->
+                        row.matches("invoices \\| every 24h \\| " + midnight + " \\| – \\| – \\| 0 \\| – \\| .+"))
                 .anyMatch(row -> row.matches(Pattern.quote(MARKUP) + " \\| every 2s \\| " + MOMENT + " \\| " + MOMENT
                         + " \\| orders@two \\| 1 \\| " + MOMENT + " at orders@two, given up after 1 attempt: .*"
-                        + Pattern.quote(MARKUP))));
+                        + Pattern.quote(MARKUP) + " \\| .+")));
+    }
+
+    @Test
+    void jobIsPausedAndResumedWhenTheQuestionIsAnsweredWithYes() {
+        for (String change : List.of("Pause", "Resume")) {
+            awaitPage(
+                    () -> browser().find(page().labelled(change + " invoices…")).click());
+            browser().find(By.cssSelector("dialog button.decisive")).click();
+            awaitPage(() -> {
+                assertThat(page().panel("jobs")).contains(change + " invoices: done.");
+                assertThat(page().panel("jobs").contains("paused")).isEqualTo(change.equals("Pause"));
+            });
+        }
     }
 
     @Test

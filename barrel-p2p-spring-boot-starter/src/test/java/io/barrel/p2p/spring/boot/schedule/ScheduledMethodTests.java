@@ -6,6 +6,7 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.doAnswer;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.Job;
@@ -57,6 +58,7 @@ class ScheduledMethodTests {
 
     @BeforeEach
     void takeJobs() {
+        given(schedules.turnOff(any())).willReturn(mock());
         given(schedules.schedule(any(), any(), any(), any())).willAnswer(call -> {
             String name = call.getArgument(0);
             if (declared.containsKey(name)) {
@@ -76,7 +78,14 @@ class ScheduledMethodTests {
     @Test
     void jobIsAsTheAnnotationSays() {
         runner.withBean(Jobs.class).run(context -> {
-            assertThat(declared).containsOnlyKeys("nightly", "often", "plain");
+            assertThat(declared).containsOnlyKeys("nightly", "often", "plain", "polling");
+            verify(schedules).turnOff("off");
+            assertThat(job("polling").recurrence().text()).isEqualTo("fixed-delay:PT15M");
+            assertThat(job("polling").options())
+                    .isEqualTo(JobOptions.builder()
+                            .initialDelay(Duration.ofSeconds(30))
+                            .timeout(Duration.ofMinutes(2))
+                            .build());
             assertThat(job("nightly").recurrence().text()).isEqualTo("cron:0 0 2 * * * Europe/Berlin");
             assertThat(job("nightly").options().missed()).isEqualTo(Missed.ALL);
             assertThat(job("nightly").options().attempts()).isEqualTo(3);
@@ -104,7 +113,15 @@ class ScheduledMethodTests {
 
     static Stream<Arguments> invalid() {
         return Stream.of(
-                Arguments.of(Never.class, "does not say when to run", "Set either cron and zone, or fixedRate."),
+                Arguments.of(
+                        Never.class,
+                        "does not say when to run",
+                        "Set either cron and zone, or fixedRate, or fixedDelay."),
+                Arguments.of(RateAndDelay.class, "has a fixedRate and a fixedDelay", "Set either"),
+                Arguments.of(ShortDelay.class, "has the fixedDelay '500'", "of at least a second"),
+                Arguments.of(DelayThatMisses.class, "has a fixedDelay, which misses no runs", "Remove missed"),
+                Arguments.of(NegativeInitialDelay.class, "has the initialDelay '-1s'", "at most a day"),
+                Arguments.of(NoTimeout.class, "has the timeout '0'", "of at least a second"),
                 Arguments.of(Both.class, "has a cron expression and a fixedRate", "Set either"),
                 Arguments.of(NoZone.class, "has a cron expression without a zone", "zone = \"Europe/Berlin\""),
                 Arguments.of(NoSuchZone.class, "has the zone 'Europe/Bonn'", "Set the time zone"),
@@ -183,6 +200,9 @@ class ScheduledMethodTests {
             throw new IOException("as it should");
         }
 
+        @P2pScheduled(name = "polling", fixedDelay = "${app.rate}", initialDelay = "30s", timeout = "2m")
+        void polling() {}
+
         @P2pScheduled(name = "off", cron = "${app.off}")
         void off() {}
     }
@@ -196,6 +216,36 @@ class ScheduledMethodTests {
     static class Both {
 
         @P2pScheduled(name = "a", cron = "@daily", zone = "UTC", fixedRate = "1m")
+        void run() {}
+    }
+
+    static class RateAndDelay {
+
+        @P2pScheduled(name = "a", fixedRate = "1m", fixedDelay = "1m")
+        void run() {}
+    }
+
+    static class ShortDelay {
+
+        @P2pScheduled(name = "a", fixedDelay = "500")
+        void run() {}
+    }
+
+    static class DelayThatMisses {
+
+        @P2pScheduled(name = "a", fixedDelay = "1m", missed = Missed.ALL)
+        void run() {}
+    }
+
+    static class NegativeInitialDelay {
+
+        @P2pScheduled(name = "a", fixedDelay = "1m", initialDelay = "-1s")
+        void run() {}
+    }
+
+    static class NoTimeout {
+
+        @P2pScheduled(name = "a", fixedRate = "1m", timeout = "0")
         void run() {}
     }
 
