@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** The runs of jobs, or of handlers of reminders, that have a thread of this node or are about to. Any thread. */
@@ -39,13 +40,21 @@ final class ActiveRuns {
         }
     }
 
+    static ActiveRuns ofJobs() {
+        return new ActiveRuns(LoggerFactory.getLogger(DeclaredJob.class), "The job", "job");
+    }
+
+    static ActiveRuns ofReminders() {
+        return new ActiveRuns(LoggerFactory.getLogger(HandledTopic.class), "The handler of the reminder", "topic");
+    }
+
     /**
      * Creates it.
      *
      * @param what begins the lines of the log, before the occurrence
      * @param key the structured key of the subject
      */
-    ActiveRuns(Logger log, String what, String key) {
+    private ActiveRuns(Logger log, String what, String key) {
         this.log = log;
         this.what = what;
         this.key = key;

@@ -3,7 +3,7 @@ package io.barrel.p2p.schedule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators and deployments have changed about a job. Nodes of e3651f1 drop it when they write the entry. Times are
+ * What operators and deployments have changed about a job or a reminder. Nodes of e3651f1 drop it when they write the entry. Times are
  * in milliseconds since 1970; 0 means none.
  *
  * @param paused whether an operator has paused the job
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param off whether the job is turned off on all nodes
  * @param partlyOffAt when it was last seen to run beside nodes that have had it turned off for long
  * @param former the recurrence before the present one, while it has ticks that have neither run nor been counted
+ * @param continues whether a reminder was scheduled to go on with the progress that it has on any node
  */
 record Control(
         boolean paused,
@@ -19,28 +20,30 @@ record Control(
         long requested,
         boolean off,
         long partlyOffAt,
-        @Nullable FormerRecurrence former) {
+        @Nullable FormerRecurrence former,
+        boolean continues) {
 
-    static final Control NONE = new Control(false, 0, 0, false, 0, null);
+    static final Control NONE = new Control(false, 0, 0, false, 0, null, false);
+    static final Control CONTINUES = new Control(false, 0, 0, false, 0, null, true);
 
     Control withPaused(boolean isPaused, long now) {
-        return new Control(isPaused, now, 0, off, partlyOffAt, former);
+        return new Control(isPaused, now, 0, off, partlyOffAt, former, continues);
     }
 
     Control withRequested(long occurrence) {
-        return new Control(paused, pauseChangedAt, occurrence, off, partlyOffAt, former);
+        return new Control(paused, pauseChangedAt, occurrence, off, partlyOffAt, former, continues);
     }
 
     Control withOff(boolean isOff) {
-        return new Control(paused, pauseChangedAt, requested, isOff, isOff ? 0 : partlyOffAt, former);
+        return new Control(paused, pauseChangedAt, requested, isOff, isOff ? 0 : partlyOffAt, former, continues);
     }
 
     Control withPartlyOffAt(long now) {
-        return new Control(paused, pauseChangedAt, requested, off, now, former);
+        return new Control(paused, pauseChangedAt, requested, off, now, former, continues);
     }
 
     Control withFormer(@Nullable FormerRecurrence other) {
-        return new Control(paused, pauseChangedAt, requested, off, partlyOffAt, other);
+        return new Control(paused, pauseChangedAt, requested, off, partlyOffAt, other, continues);
     }
 
     /** All ticks up to that one are finished. */

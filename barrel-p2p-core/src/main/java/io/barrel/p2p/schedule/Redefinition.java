@@ -49,9 +49,20 @@ final class Redefinition {
                         : Turn.of(0, 0, turn.missed()));
     }
 
-    /** A reminder is scheduled. If it repeats as before, it keeps its progress. */
-    static JobState scheduled(@Nullable JobState held, JobState fresh) {
-        return held != null && repeatsAs(held, fresh) ? held.with(fresh.declaration()) : fresh;
+    /**
+     * A reminder is scheduled. If it repeats as before, it keeps its progress.
+     *
+     * @param held what this node knows of it
+     * @param isSynchronized if not, other nodes may know a reminder that this one does not
+     */
+    static JobState scheduled(@Nullable JobState held, JobState fresh, boolean isSynchronized) {
+        if (held != null && repeatsAs(held, fresh)) {
+            return held.with(fresh.declaration()).with(Control.CONTINUES);
+        }
+        boolean mayExist = held == null
+                && !isSynchronized
+                && !fresh.declaration().recurrence().isEmpty();
+        return mayExist ? fresh.with(Control.CONTINUES) : fresh;
     }
 
     private static boolean repeatsAs(JobState before, JobState after) {
@@ -67,7 +78,7 @@ final class Redefinition {
      * @return the new definition with the progress that it has replaced; null if none was lost
      */
     static @Nullable JobState restoredReminder(JobState before, JobState after) {
-        if (!repeatsAs(before, after)) {
+        if (!after.control().continues() || !repeatsAs(before, after)) {
             return null;
         }
         boolean skips = before.last() == null

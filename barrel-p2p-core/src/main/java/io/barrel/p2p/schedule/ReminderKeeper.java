@@ -274,7 +274,11 @@ final class ReminderKeeper {
             handled.remove(command.topic());
             topic.quit();
         } else if (command instanceof ReminderCommand.Set set) {
-            topic.entries().declare(set.name(), Redefinition.scheduled(view.get(set.topic(), set.name()), set.state()));
+            topic.entries()
+                    .declare(
+                            set.name(),
+                            Redefinition.scheduled(
+                                    view.get(set.topic(), set.name()), set.state(), isSynchronized.getAsBoolean()));
         } else if (command instanceof ReminderCommand.Interrupt interrupt) {
             return JobOperations.interrupt(topic.entries(), interrupt.name());
         } else if (command instanceof ReminderCommand.Cancel cancel) {

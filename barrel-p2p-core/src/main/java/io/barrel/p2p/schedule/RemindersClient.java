@@ -51,8 +51,7 @@ public final class RemindersClient implements Reminders {
     private final RecurrenceReaders readers = new RecurrenceReaders();
 
     /** The handlers at work, including those of topics whose subscription was closed. */
-    private final ActiveRuns atWork =
-            new ActiveRuns(LoggerFactory.getLogger(HandledTopic.class), "The handler of the reminder", "topic");
+    private final ActiveRuns atWork = ActiveRuns.ofReminders();
 
     private final ReminderMeters meters = new ReminderMeters(this::count, atWork);
 

@@ -36,7 +36,7 @@ public final class SchedulesClient implements Schedules {
     private final Claims claims;
     private final Map<String, DeclaredJob> jobs = new ConcurrentHashMap<>();
     private final Set<String> turnedOff = ConcurrentHashMap.newKeySet();
-    private final ActiveRuns underWay = new ActiveRuns(LoggerFactory.getLogger(DeclaredJob.class), "The job", "job");
+    private final ActiveRuns underWay = ActiveRuns.ofJobs();
     private final JobMeters meters = new JobMeters(this::jobs, underWay);
     private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
     private volatile @Nullable Executor executor;

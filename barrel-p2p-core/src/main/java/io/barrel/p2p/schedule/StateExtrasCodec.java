@@ -20,6 +20,7 @@ final class StateExtrasCodec {
                     .setPauseChangedAt(control.pauseChangedAt())
                     .setRequested(control.requested())
                     .setOff(control.off())
+                    .setContinues(control.continues())
                     .setPartlyOffAt(control.partlyOffAt());
             FormerRecurrence former = control.former();
             if (former != null) {
@@ -55,7 +56,8 @@ final class StateExtrasCodec {
                 of.getFormerUntil() == 0
                         ? null
                         : new FormerRecurrence(
-                                of.getFormerRecurrence(), number(of.getFormerFirst()), number(of.getFormerUntil())));
+                                of.getFormerRecurrence(), number(of.getFormerFirst()), number(of.getFormerUntil())),
+                of.getContinues());
     }
 
     static Attempt attempt(ReminderValue value) {

@@ -161,6 +161,23 @@ class DefinitionChangeTests {
     }
 
     @Test
+    void nodeThatMissedACancellationDoesNotBringTheFormerTimesBack() {
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
+        nodes.pass(2);
+        nodes.cluster.crash(node(1));
+        nodes.pass(35);
+        long again = nodes.wall(0);
+        nodes.await(nodes.at(0).reminders.cancel("topic", "r"));
+        nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
+
+        nodes.start(1);
+        handle(0);
+        nodes.until(() -> !nodes.runs.isEmpty());
+
+        assertThat(nodes.lastRun().tick()).isGreaterThan(again);
+    }
+
+    @Test
     void reminderBeginsAnewAfterACancellationOrWithAnotherRecurrence() {
         for (String name : List.of("cancelled", "changed")) {
             nodes.await(nodes.at(0).reminders.schedule("topic", name, EACH_MINUTE));
