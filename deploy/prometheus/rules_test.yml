@@ -299,6 +299,9 @@ tests:
       - series: 'barrel_p2p_shard_partitions{job="p2p",instance="b",state="acquiring"}'
         values: "0x7 90 40 0x10"
     alert_rule_test:
+      - eval_time: 3m
+        alertname: BarrelP2pPartitionUnserved
+        exp_alerts: []
       - eval_time: 9m
         alertname: BarrelP2pPartitionUnserved
         exp_alerts:

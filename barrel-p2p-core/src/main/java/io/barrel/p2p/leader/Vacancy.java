@@ -90,6 +90,7 @@ final class Vacancy {
         return claims.awaitable(decided);
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     private synchronized boolean forget(CompletableFuture<Void> decided) {
         return waiting.remove(decided);
     }

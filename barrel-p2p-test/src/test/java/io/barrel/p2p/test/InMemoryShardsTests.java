@@ -25,10 +25,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Listeners to shards that are slow or throw, under virtual time. The calls of one node run one at a time there. */
+@Tag("long")
 class InMemoryShardsTests {
 
     private static final int PARTITIONS = 64;

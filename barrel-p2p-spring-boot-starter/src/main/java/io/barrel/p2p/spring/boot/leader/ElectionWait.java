@@ -43,6 +43,7 @@ final class ElectionWait {
     }
 
     /** Returns true when a node leads, or false if the call is to be skipped because none does. */
+    @SuppressWarnings("CollectionUndefinedEquality") // futures are compared by identity
     boolean await(LeaderOnlyMethod method, Candidacy candidacy) {
         Duration given = method.maxWait();
         Duration bound = given == null ? defaultWait : given;

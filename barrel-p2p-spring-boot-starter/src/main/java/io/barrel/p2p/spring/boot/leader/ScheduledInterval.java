@@ -36,7 +36,7 @@ final class ScheduledInterval {
     private static @Nullable Duration of(AnnotatedMethod method, Scheduled scheduled) {
         long fixed = Math.max(scheduled.fixedDelay(), scheduled.fixedRate());
         if (fixed >= 0) {
-            return Duration.of(fixed, scheduled.timeUnit().toChronoUnit());
+            return Duration.ofMillis(scheduled.timeUnit().toMillis(fixed));
         }
         try {
             String text = resolve(method, scheduled.fixedDelayString() + scheduled.fixedRateString());

@@ -14,6 +14,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
+import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
 import io.barrel.p2p.spring.boot.NodeApplication;
@@ -260,6 +261,24 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    void partitionWhoseListenerThrowsIsShownAsFailed() {
+        ShardListener throwing = new Idle() {
+            @Override
+            public void acquired(int partition, Fence fence) {
+                throw new IllegalStateException("of the test");
+            }
+        };
+        ShardGroup group = first().node()
+                .shards()
+                .join("broken", ShardOptions.builder().partitions(2).build(), throwing);
+        try (group) {
+            awaitPage(() -> assertThat(page().rows("shards", "Partitions of each group"))
+                    .contains("broken | 2 | orders@one 0this node 2 failed | 2"));
+            assertThat(page().panel("shards")).contains("Nobody serves a failed partition");
+        }
+    }
+
+    @Test
     void mapsAreShownWithTheNumberOfTheirEntries() {
         awaitPage(() -> assertThat(page().rows("maps", "Entries of each map")).containsExactly(MARKUP + " | 1 | –"));
     }
@@ -460,7 +479,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     /** Work that is only divided. */
-    private static final class Idle implements ShardListener {
+    private static class Idle implements ShardListener {
 
         @Override
         public void acquired(int partition, Fence fence) {}

@@ -18,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** Calls while nobody leads. The elections are those of nodes under virtual time; the test makes the scheduler's calls. */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("long")
 class LeaderOnlyWaitTests {
 
     private static final String ELECTION = "chores";
