@@ -13,7 +13,6 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
-import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -44,28 +43,19 @@ public final class ClaimReplica extends OwnedPart {
     /** The capability that a node names in its sessions if it knows claims. */
     public static final String CAPABILITY = "coordination";
 
-    /**
-     * How long a claim of an earlier incarnation still counts. When a node takes a new incarnation, the roster may hear
-     * of it before the claims do.
-     */
-    private static final long OUTDATED_MILLIS = 2_000;
-
     private final Map<String, Group> groups = new HashMap<>();
     private final Map<String, Participation> own = new TreeMap<>();
     private final Map<NodeId, Set<String>> byNode = new HashMap<>();
-    private final Map<Life, Long> outdatedUntil = new HashMap<>();
+    private final Liveness liveness = new Liveness(this::standing, this::isOfLife);
     private final Set<String> changed = new LinkedHashSet<>();
     private final ClaimView view;
     private final GroupScopes scopes;
     private final Arrival arrival;
     private final HolderEvents events;
     private long wakeAt = Long.MAX_VALUE;
-    private long lookedAt;
 
     /** Whether the clock of this node is right. */
     private boolean timely = true;
-
-    private record Life(NodeId node, long incarnation) {}
 
     /** Creates a replica that knows no claims yet. */
     public ClaimReplica(
@@ -132,20 +122,20 @@ public final class ClaimReplica extends OwnedPart {
         if (of.isEmpty()) {
             byNode.remove(entry.owner());
         }
-        outdatedUntil.keySet().removeIf(life -> life.node().equals(entry.owner()) && !hasClaim(life, of));
+        liveness.forget(entry.owner(), incarnation -> hasClaim(entry.owner(), incarnation, of));
         changed.add(name);
     }
 
     /** Whether there still is a claim that a node made in that incarnation. */
-    private boolean hasClaim(Life life, Set<String> of) {
+    private boolean hasClaim(NodeId node, long incarnation, Set<String> of) {
         return of.stream()
-                .map(name -> said(name, life.node()))
-                .anyMatch(entry -> entry != null && entry.incarnation() == life.incarnation());
+                .map(name -> said(name, node))
+                .anyMatch(entry -> entry != null && entry.incarnation() == incarnation);
     }
 
     /** How many earlier incarnations it remembers. */
     int outdated() {
-        return outdatedUntil.size();
+        return liveness.outdated();
     }
 
     /** The entry is refused because of its time, and the earlier claim of that node no longer counts either. */
@@ -254,7 +244,7 @@ public final class ClaimReplica extends OwnedPart {
             arrival.memberChanged(now());
             reviewGroupsOf(member.node());
             groups.forEach((name, group) -> {
-                if (group.forget(member.node(), this::standing)) {
+                if (group.hasWithdrawn(member.node())) {
                     changed.add(name);
                 }
             });
@@ -301,12 +291,7 @@ public final class ClaimReplica extends OwnedPart {
 
     /** Reviews the groups that have changed or are due, until no further change follows. */
     private void review() {
-        outdatedUntil.forEach((life, until) -> {
-            if (until > lookedAt && until <= now()) {
-                reviewGroupsOf(life.node());
-            }
-        });
-        lookedAt = now();
+        liveness.expired(now()).forEach(this::reviewGroupsOf);
         own.forEach((name, participation) -> {
             if (participation.due() <= now()) {
                 changed.add(name);
@@ -317,7 +302,7 @@ public final class ClaimReplica extends OwnedPart {
             changed.remove(name);
             Group group = group(name);
             GroupView before = group.view();
-            group.review(this::counts);
+            group.review(entry -> liveness.counts(entry, now()), liveness::isLive);
             view.show(name, group.view());
             events.of(name, before, group.view()).forEach(this::emit);
             if (!before.sharing().equals(group.view().sharing())) {
@@ -357,26 +342,8 @@ public final class ClaimReplica extends OwnedPart {
         }
     }
 
-    /** Whether a claim counts: its owner is present, in the incarnation that made the claim. */
-    private boolean counts(OwnedEntry entry) {
-        Standing standing = standing(entry.owner());
-        if (standing == null || !standing.present()) {
-            return false;
-        }
-        if (isOfLife(entry, standing.incarnation()) || entry.incarnation() > standing.incarnation()) {
-            return true;
-        }
-        Life life = new Life(entry.owner(), entry.incarnation());
-        return now() < outdatedUntil.computeIfAbsent(life, key -> now() + OUTDATED_MILLIS);
-    }
-
     private void wake() {
-        long next = Long.MAX_VALUE;
-        for (long until : outdatedUntil.values()) {
-            if (until > now()) {
-                next = Math.min(next, until);
-            }
-        }
+        long next = liveness.next(now());
         for (Participation participation : own.values()) {
             next = Math.min(next, participation.due());
             if (participation.holds()) {

@@ -4,7 +4,6 @@ import io.barrel.p2p.claim.Claim.HandOver;
 import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.claim.Sharing.Party;
 import io.barrel.p2p.replica.OwnedEntry;
-import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -15,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of all participants of a group, and who has which seat as a result. On the loop. */
@@ -68,30 +67,27 @@ final class Group {
         }
     }
 
-    /** A member has changed. Returns whether that ends the incarnation in which it withdrew. */
-    boolean forget(NodeId member, Function<NodeId, @Nullable Standing> roster) {
-        Said of = withdrawn.get(member);
-        if (of == null) {
-            return false;
-        }
-        Standing standing = roster.apply(member);
-        boolean isOver = standing == null
-                || !standing.present()
-                || standing.incarnation() > of.entry().incarnation();
-        return isOver && withdrawn.remove(member, of);
+    /** Whether a node of e3651f1 has withdrawn, and so a change of that member matters. */
+    boolean hasWithdrawn(NodeId member) {
+        return withdrawn.containsKey(member);
     }
 
     private static boolean isSameSubject(Said said, OwnedEntry entry) {
         return said.entry().name().equals(entry.name());
     }
 
-    /** Works out who has which seat, from the claims that count. */
-    void review(Predicate<OwnedEntry> counts) {
-        Map<NodeId, Party> parties = new HashMap<>();
+    /**
+     * Works out who has which seat.
+     *
+     * @param counts whether a claim counts
+     * @param isLive whether the incarnation that made a claim still runs
+     */
+    void review(Predicate<OwnedEntry> counts, Predicate<OwnedEntry> isLive) {
+        Set<NodeId> counting = new HashSet<>();
         Set<Scope> scopes = new HashSet<>();
         for (Said of : said.values()) {
             if (counts.test(of.entry())) {
-                parties.put(of.party().node(), of.party());
+                counting.add(of.party().node());
                 scopes.add(of.party().scope());
             }
         }
@@ -104,7 +100,7 @@ final class Group {
         int seats = 0;
         long first = Long.MAX_VALUE;
         for (Said of : shared) {
-            if (parties.containsKey(of.party().node())) {
+            if (counting.contains(of.party().node())) {
                 Claim claim = of.claim();
                 present.put(of.entry().owner(), claim);
                 participants.add(
@@ -125,9 +121,20 @@ final class Group {
             claim.wanted().forEach((seat, term) -> enter(claimants, seat, new Fence(term, node)));
         });
         findHeirs();
-        List<Party> all = new ArrayList<>(parties.values());
-        withdrawn.values().forEach(of -> all.add(of.party()));
-        view = new GroupView(holders, participants, Sharing.of(self, own, all, scopes));
+        view = new GroupView(holders, participants, sharing(isLive, scopes));
+    }
+
+    /** The claim of a former incarnation does not matter here: the node may have been upgraded since. */
+    private Sharing sharing(Predicate<OwnedEntry> isLive, Set<Scope> scopes) {
+        if (own.equals(Scope.NONE)) {
+            return Sharing.NONE;
+        }
+        withdrawn.values().removeIf(of -> !isLive.test(of.entry()));
+        List<Party> parties = Stream.concat(said.values().stream(), withdrawn.values().stream())
+                .filter(of -> isLive.test(of.entry()))
+                .map(Said::party)
+                .toList();
+        return Sharing.of(self, own, parties, scopes);
     }
 
     private static void enter(@Nullable Fence[] seats, int seat, Fence fence) {

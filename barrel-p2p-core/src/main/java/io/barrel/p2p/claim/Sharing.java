@@ -30,9 +30,6 @@ public record Sharing(boolean usedWithoutScope, boolean earlierRelease, Set<Stri
 
     /** Works it out for a node with that scope. */
     static Sharing of(NodeId self, Scope own, Collection<Party> parties, Set<Scope> scopes) {
-        if (own.equals(Scope.NONE)) {
-            return NONE;
-        }
         boolean takesPart = parties.stream().anyMatch(party -> party.node().equals(self));
         boolean withoutScope = false;
         boolean earlierRelease = false;

@@ -2,20 +2,25 @@ package io.barrel.p2p.claim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.PartInput;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
+import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What a node remembers of the claims of others. */
@@ -23,12 +28,14 @@ class ClaimReplicaTests {
 
     private static final long EPOCH = 1_800_000_000_000L;
     private static final long LIFE = EPOCH << 16;
+    private static final String GROUP = "leader:x";
     private static final NodeId OTHER = NodeId.of("other@h");
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
+    private final List<PartOutput> outputs = new ArrayList<>();
     private final ClaimReplica replica = new ClaimReplica(
             ClaimConfig.DEFAULT,
-            GroupScopes.NONE,
+            new GroupScopes(Scope.of("orders", "orders"), group -> false),
             ReplicaConfig.DEFAULT,
             new PartPorts(
                     NodeId.of("self@h"),
@@ -39,7 +46,7 @@ class ClaimReplicaTests {
                     roster::get,
                     new SplittableRandom(1)),
             (group, before, after) -> List.of(),
-            output -> {});
+            outputs::add);
 
     @Test
     void earlierLivesOfANodeThatRestartsOftenAreForgotten() {
@@ -54,5 +61,60 @@ class ClaimReplicaTests {
         }
         assertThat(replica.view().group("leader:x").participants()).hasSize(1);
         assertThat(replica.outdated()).isZero();
+    }
+
+    @Test
+    void claimIsCopiedForANodeOfTheReleaseUntilItsIncarnationEnds() {
+        roster.put(OTHER, new Standing(LIFE, true, false));
+        enter();
+        assertThat(copies()).isEmpty();
+
+        hear(releasedClaim());
+        assertThat(copies()).containsExactly(true);
+
+        // It goes on looking at the group.
+        hear(new OwnedEntry(GROUP, OTHER, LIFE, LIFE + 1, null));
+        assertThat(copies()).containsExactly(true);
+
+        roster.put(OTHER, new Standing(LIFE, false, false));
+        replica.handle(new PartInput.MemberChanged(OTHER), 0);
+        assertThat(copies()).containsExactly(true, false);
+    }
+
+    /** Nodes of the release that run another application would give way to the copy. */
+    @Test
+    void claimIsNotCopiedForANodeThatWasUpgradedSince() {
+        hear(releasedClaim());
+        enter();
+
+        roster.put(OTHER, new Standing(LIFE + 1, true, false));
+        replica.handle(new PartInput.MemberChanged(OTHER), 0);
+
+        assertThat(copies()).isEmpty();
+    }
+
+    private void enter() {
+        ClaimOptions options = new ClaimOptions(1, ClaimOptions.Placement.FIRST, false, 0, false, 1, 0);
+        replica.handle(new PartInput.Told(new ClaimCommand.Enter(GROUP, options, false)), 0);
+    }
+
+    private static OwnedEntry releasedClaim() {
+        // A group of one seat, and no scope.
+        return new OwnedEntry(GROUP, OTHER, LIFE, LIFE, ByteString.fromHex("0801"));
+    }
+
+    private void hear(OwnedEntry entry) {
+        replica.handle(new ReplicaInput.Delta(OTHER, List.of(entry.encode())), 0);
+    }
+
+    /** For each entry that this node has broadcast under the plain key, whether it has a claim. */
+    private List<Boolean> copies() {
+        return outputs.stream()
+                .flatMap(
+                        output -> output instanceof ReplicaOutput.Broadcast of ? of.entries().stream() : Stream.empty())
+                .map(OwnedEntry::decode)
+                .filter(entry -> entry.name().equals(GROUP))
+                .map(entry -> entry.value() != null)
+                .toList();
     }
 }

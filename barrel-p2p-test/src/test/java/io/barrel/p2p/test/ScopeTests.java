@@ -21,11 +21,13 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applications that use the same names in one cluster, under virtual time. */
+@Tag("long")
 class ScopeTests {
 
     private static final Duration SETTLED = Duration.ofSeconds(30);
