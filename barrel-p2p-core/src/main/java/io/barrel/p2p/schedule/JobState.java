@@ -327,13 +327,15 @@ record JobState(
 
     private JobState next(JobRun newLast, @Nullable JobRun newFailure) {
         long reached = Math.max(previous, turn.scheduledFor());
-        if (turn.following() == 0 && FixedDelay.isOne(declaration.recurrence())) {
-            reached = Math.max(reached, newLast.endedAt());
+        long following = turn.following();
+if (FixedDelay.isOne(declaration.recurrence()) && (following == 0 || control.former() == null)) {
+following = 0;
+reached = Math.max(reached, newLast.endedAt());
         }
         return new JobState(
                 declaration,
                 reached,
-                Turn.of(turn.following(), 0, 0),
+                Turn.of(following, 0, 0),
                 null,
                 0,
                 missedEver,

@@ -51,8 +51,9 @@ public interface Schedules {
     }
 
     /**
-     * Runs a job once, on one of its nodes, even if it is paused. Its next tick stays as it is. If an attempt is pending,
-     * that one begins now; if a tick is due within a second, that tick is the run. Any node may be asked.
+     * Runs a job once, on one of its nodes, even if it is paused. Its next tick stays as it is; a fixed delay counts
+     * from the end of this run. If an attempt is pending, that one begins now;
+     * if a tick is due within a second, that tick is the run. Any node may be asked.
      *
      * @return completes when the request is on the disk of this node and on its way to the others, not when the job has
      *     run. Fails with {@link JobOperationException} if the job is unknown, running or without nodes, or this node is not

@@ -119,7 +119,16 @@ class JobTimingTests {
     }
 
     @Test
-    void changeToAFixedDelayCountsTheTicksThatWereMissedBefore() {
+    void fixedDelayCountsFromARunThatAnOperatorStarted() {
+        nodes.at(0).jobs.schedule("job", Recurrence.fixedDelay(TEN_SECONDS), nodes.recorded(0, occurrence -> nodes.work(Duration.ofSeconds(3))));
+        nodes.pass(6);
+        nodes.await(nodes.at(1).jobs.runNow("job"));
+        nodes.until(() -> nodes.runs.size() == 3);
+
+        assertThat(nodes.lastRun().begun - nodes.runs.get(1).ended).isBetween(10_000L, 10_100L);
+    }
+
+    @Test void changeToAFixedDelayCountsTheTicksThatWereMissedBefore() {
         have(0);
         nodes.stop(0);
         nodes.pass(20);
