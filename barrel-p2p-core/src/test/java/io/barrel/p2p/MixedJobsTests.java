@@ -35,9 +35,6 @@ class MixedJobsTests {
     private static final Recurrence AS_THE_OLD = Recurrence.every(Duration.ofSeconds(2));
     private static final String OLD_THROWS = JobsProgram.TOPIC + "old-throws";
     private static final String NEW_THROWS = JobsProgram.TOPIC + "new-throws";
-    private static final Consumer<String> THROWS = name -> {
-        throw new IllegalStateException("not in this version");
-    };
 
     private final Set<String> done = ConcurrentHashMap.newKeySet();
 
@@ -50,8 +47,8 @@ class MixedJobsTests {
             BiConsumer<String, Consumer<String>> oldHas = (BiConsumer<String, Consumer<String>>) program;
             try {
                 oldHas.accept("changed", name -> done.add("alone"));
-                oldHas.accept("same", THROWS);
-                oldHas.accept(OLD_THROWS, THROWS);
+                oldHas.accept("same", MixedJobsTests::refuse);
+                oldHas.accept(OLD_THROWS, MixedJobsTests::refuse);
                 oldHas.accept(NEW_THROWS, done::add);
                 eventually(() -> assertThat(done).contains("alone"));
 
@@ -80,7 +77,7 @@ class MixedJobsTests {
                         JobOptions.builder().timeout(PATIENCE).build(),
                         run -> done.add("same"));
         node.reminders().handle(OLD_THROWS, run -> done.add(run.job()));
-        node.reminders().handle(NEW_THROWS, run -> THROWS.accept(run.job()));
+        node.reminders().handle(NEW_THROWS, run -> refuse(run.job()));
 
         eventually(() -> {
             assertThat(changed).hasSizeGreaterThan(3);
@@ -123,6 +120,10 @@ class MixedJobsTests {
                 assertThat(log.warnings()).anyMatch(line -> line.contains("The job paused is no longer paused"));
             });
         }
+    }
+
+    private static void refuse(String name) {
+        throw new IllegalStateException("this version cannot handle " + name);
     }
 
     private static JobStatus job(BarrelP2p node, String name) {

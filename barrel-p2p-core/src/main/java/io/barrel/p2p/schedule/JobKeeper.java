@@ -30,12 +30,6 @@ final class JobKeeper {
     /** The names of the groups whose participants may run a job. */
     static final GroupNames NAMES = new GroupNames("job:", "a job", Schedules.MAX_NAME);
 
-    /** After this time, a definition that no other node has is replaced by that of this node. */
-    private static final long ALONE_MILLIS = 10_000;
-
-    /** The same if the nodes that had it were seen to go, as in a rollback. */
-    private static final long LEFT_ALONE_MILLIS = 2_000;
-
     /** How often a node that gives way checks whether others still have the job. */
     private static final long CHECK_MILLIS = 1_000;
 
@@ -267,7 +261,7 @@ final class JobKeeper {
         if (state != null && (!same || state.control().off()) && !job.said) {
             if (book.isSynchronized()) {
                 job.insistUntil = job.insisted ? Long.MIN_VALUE : now + INSIST_MILLIS;
-                redeclare(job, state);
+                redeclare(job, state, wall());
                 same = true;
             } else {
                 agenda.add(job.name, now + Progress.SOON_MILLIS);
@@ -275,8 +269,7 @@ final class JobKeeper {
         }
         job.said |= state != null && same && book.isSynchronized();
         if (state == null || same || !job.said) {
-            job.aloneSince = Long.MAX_VALUE;
-            job.sawOthers = false;
+            job.standby = null;
             enter(job);
         } else {
             giveWay(job, state);
@@ -302,25 +295,20 @@ final class JobKeeper {
     /** Another node has written a later definition. The nodes that have it run the job, as long as there are any. */
     private void giveWay(OwnJob job, JobState state) {
         quit(job);
-        boolean others = claims.group(NAMES.group(job.name)).participants().stream()
-                .anyMatch(other -> !other.node().equals(ports.self()));
-        if (others) {
-            job.sawOthers = true;
-            job.aloneSince = Long.MAX_VALUE;
-        } else if (job.aloneSince == Long.MAX_VALUE) {
-            job.aloneSince = now;
-        } else if (now - job.aloneSince >= (job.sawOthers ? LEFT_ALONE_MILLIS : ALONE_MILLIS)
-                && book.isSynchronized()) {
-            redeclare(job, state);
+        Standby standby = job.standby == null ? new Standby(ports) : job.standby;
+        job.standby = standby;
+        if (standby.isOver(claims.group(NAMES.group(job.name)).participants(), now) && book.isSynchronized()) {
+            redeclare(job, state, standby.backSince(state));
             enter(job);
             return;
         }
         agenda.add(job.name, now + CHECK_MILLIS);
     }
 
-    private void redeclare(OwnJob job, JobState state) {
+    /** Writes the definition of this node, whose ticks count from that time on. */
+    private void redeclare(OwnJob job, JobState state, long since) {
         job.said = true;
-        JobState declared = Redefinition.declared(state, job.declaration, wall());
+        JobState declared = Redefinition.declared(state, job.declaration, since);
         book.declare(
                 job.name,
                 state.control().off()

@@ -328,9 +328,9 @@ record JobState(
     private JobState next(JobRun newLast, @Nullable JobRun newFailure) {
         long reached = Math.max(previous, turn.scheduledFor());
         long following = turn.following();
-if (FixedDelay.isOne(declaration.recurrence()) && (following == 0 || control.former() == null)) {
-following = 0;
-reached = Math.max(reached, newLast.endedAt());
+        if (FixedDelay.isOne(declaration.recurrence()) && (following == 0 || control.former() == null)) {
+            following = 0;
+            reached = Math.max(reached, newLast.endedAt());
         }
         return new JobState(
                 declaration,

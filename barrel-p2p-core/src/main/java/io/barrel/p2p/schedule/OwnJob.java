@@ -1,5 +1,7 @@
 package io.barrel.p2p.schedule;
 
+import org.jspecify.annotations.Nullable;
+
 /** A job that this node has, and how it takes part in the group of nodes that may run it. On the loop. */
 final class OwnJob extends Task {
 
@@ -11,11 +13,9 @@ final class OwnJob extends Task {
     /** Whether this node takes part in the group. */
     boolean entered;
 
-    /** Since when no node takes part in the group; {@link Long#MAX_VALUE} if one does. */
-    long aloneSince = Long.MAX_VALUE;
-
-    /** Whether other nodes have taken part since this one gave way to their definition. */
-    boolean sawOthers;
+    /** Null unless this node gives way to a later definition. */
+    @Nullable
+    Standby standby;
 
     /** Until when this node writes its definition once more if a node that was started earlier replaces it. */
     long insistUntil = Long.MIN_VALUE;

@@ -93,7 +93,7 @@ class ScheduleReplicaFuzzTests {
         String job = random.any(JOBS);
         NodeId peer = NODES.get(1 + random.nextInt(2));
         return switch (random.nextInt(14)) {
-            case 0 -> new PartInput.Told(new ScheduleCommand.Declare(job, DECLARATION));
+            case 0 -> new PartInput.Told(new ScheduleCommand.Declare(job, DECLARATION, random.nextInt(2) * 5_000L, 0));
             case 1 -> {
                 held.remove(job);
                 yield new PartInput.Told(new ScheduleCommand.Withdraw(job));
@@ -132,7 +132,12 @@ class ScheduleReplicaFuzzTests {
                         ? new PartInput.Woken()
                         : new PartInput.Told(new ScheduleCommand.Ended(job, run.scheduledFor(), run.attempt(), result));
             }
-            case 12 -> new PartInput.Woken();
+            case 12 ->
+                random.any(List.of(
+                        new PartInput.Woken(),
+                        new PartInput.Told(new ScheduleCommand.TurnOff(job, random.nextBoolean())),
+                        new PartInput.Told(new ScheduleCommand.Operate(
+                                job, random.any(List.of(JobOperations.Operation.values()))))));
             default ->
                 new ReplicaInput.Received(
                         peer,

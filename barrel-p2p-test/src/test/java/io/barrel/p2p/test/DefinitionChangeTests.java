@@ -97,9 +97,25 @@ class DefinitionChangeTests {
 
         Run next = nodes.lastRun();
         assertThat(next.begun - last.begun).isLessThan(6_000);
-        assertThat((next.tick() - last.tick()) / 1_000 - 1 - next.occurrence.missed())
-                .as("seconds without a tick that ran or was counted")
-                .isBetween(0L, 2L);
+        assertThat(next.tick() - 2_000L * next.occurrence.missed())
+                .as("the first tick that ran or was counted")
+                .isBetween(last.tick() + 1, last.tick() + 2_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Missed.class)
+    void releaseThatDiesBeforeItsFirstTickTakesNoTickAlong(Missed missed) {
+        have(0, 2, missed, Duration.ZERO);
+        nodes.pass(10);
+        have(1, 86_400, missed, Duration.ZERO);
+        nodes.pass(12);
+        nodes.cluster.crash(node(1));
+        nodes.pass(30);
+
+        assertThat(nodes.runs).extracting(Run::tick).doesNotHaveDuplicates();
+        assertThat(nodes.runs.size() + nodes.at(0).job().missed())
+                .isGreaterThan(20)
+                .isEqualTo((nodes.lastRun().tick() - nodes.runs.get(0).tick()) / 2_000 + 1);
     }
 
     private void handle(int node) {

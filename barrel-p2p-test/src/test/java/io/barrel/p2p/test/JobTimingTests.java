@@ -120,7 +120,12 @@ class JobTimingTests {
 
     @Test
     void fixedDelayCountsFromARunThatAnOperatorStarted() {
-        nodes.at(0).jobs.schedule("job", Recurrence.fixedDelay(TEN_SECONDS), nodes.recorded(0, occurrence -> nodes.work(Duration.ofSeconds(3))));
+        nodes.at(0)
+                .jobs
+                .schedule(
+                        "job",
+                        Recurrence.fixedDelay(TEN_SECONDS),
+                        nodes.recorded(0, occurrence -> nodes.work(Duration.ofSeconds(3))));
         nodes.pass(6);
         nodes.await(nodes.at(1).jobs.runNow("job"));
         nodes.until(() -> nodes.runs.size() == 3);
@@ -128,7 +133,8 @@ class JobTimingTests {
         assertThat(nodes.lastRun().begun - nodes.runs.get(1).ended).isBetween(10_000L, 10_100L);
     }
 
-    @Test void changeToAFixedDelayCountsTheTicksThatWereMissedBefore() {
+    @Test
+    void changeToAFixedDelayCountsTheTicksThatWereMissedBefore() {
         have(0);
         nodes.stop(0);
         nodes.pass(20);
