@@ -273,4 +273,19 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- ShedLock's own provider, for ShedLockComparison. -->
+        <profile>
+            <id>shedlock-table</id>
+            <dependencies>
+                <dependency>
+                    <groupId>net.javacrumbs.shedlock</groupId>
+                    <artifactId>shedlock-provider-jdbc-template</artifactId>
+                    <version>${shedlock.version}</version>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>
