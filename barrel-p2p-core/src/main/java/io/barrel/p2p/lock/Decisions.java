@@ -33,7 +33,7 @@ final class Decisions {
         this.table = table;
     }
 
-    /** Answers a request to acquire, extend or release a lock. */
+    /** Answers a request to acquire, extend, release or free a lock. */
     void decide(NodeId from, LockRequest request, Consumer<LockReply> reply) {
         String name = request.name();
         candidacies.used(name);
@@ -44,7 +44,9 @@ final class Decisions {
         }
         long term = leadership.fence().term();
         Known own = table.get(name, request.scope());
-        if (own != null && own.record().isOf(from, request.token())) {
+        if (request.kind() == Kind.FREE) {
+            free(request, term, reply);
+        } else if (own != null && own.record().isOf(from, request.token())) {
             change(own, request, term, reply);
         } else if (request.kind() != Kind.ACQUIRE || isHeldByOther(from, request) || hasBeenRun(from, request)) {
             reply.accept(LockReply.of(Outcome.REFUSED, table.timed(name, request.scope())));
@@ -93,6 +95,18 @@ final class Decisions {
         } else {
             write(record.next(term, context.wallMillis(), request.millis(), releases), request, reply);
         }
+    }
+
+    private void free(LockRequest request, long term, Consumer<LockReply> reply) {
+        table.shared(request.name(), request.scope()).stream()
+                .map(Known::record)
+                .filter(record -> record.token() == request.token())
+                .findFirst()
+                .ifPresentOrElse(
+                        record ->
+                                write(record.next(term, context.wallMillis(), request.millis(), true), request, reply),
+                        () -> reply.accept(
+                                LockReply.of(Outcome.REFUSED, table.timed(request.name(), request.scope()))));
     }
 
     private boolean isHeldByOther(NodeId from, LockRequest request) {

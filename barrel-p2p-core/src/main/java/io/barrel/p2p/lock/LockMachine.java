@@ -2,9 +2,12 @@ package io.barrel.p2p.lock;
 
 import io.barrel.p2p.lock.LockReply.Outcome;
 import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.lock.LockTable.Known;
 import io.barrel.p2p.scope.NameConflicts;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,21 @@ final class LockMachine {
         requests.acquire(lease, atMostMillis, atLeastMillis, task);
     }
 
+    /** As {@link Locks#held}. */
+    List<LockStatus> held() {
+        long wall = context.wallMillis();
+        return table.names().stream()
+                .sorted()
+                .flatMap(name -> table.shared(name, context.scope()).stream())
+                .filter(Known::isHeld)
+                .map(known -> new LockStatus(
+                        known.record().name(),
+                        known.record().holder(),
+                        Instant.ofEpochMilli(wall + known.remaining()),
+                        known.record().released()))
+                .toList();
+    }
+
     /** The replica has a new value. */
     void replicated(LockRecord record) {
         table.replicated(record);
@@ -78,7 +96,7 @@ final class LockMachine {
     /** A request has come, from another node or from this one. */
     void received(NodeId from, LockRequest request, Consumer<LockReply> reply) {
         switch (request.kind()) {
-            case ACQUIRE, EXTEND, RELEASE -> decisions.decide(from, request, reply);
+            case ACQUIRE, EXTEND, RELEASE, FREE -> decisions.decide(from, request, reply);
             case READ -> reply.accept(LockReply.of(Outcome.DONE, table.timed(request.name(), request.scope())));
             case TAKE_OVER -> reply.accept(LockReply.of(Outcome.DONE, requests.takenOver(from, request)));
             case CONFLICT -> {

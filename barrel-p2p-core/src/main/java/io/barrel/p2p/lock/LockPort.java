@@ -2,7 +2,6 @@ package io.barrel.p2p.lock;
 
 import io.barrel.p2p.claim.ClaimPort;
 import io.barrel.p2p.wire.NodeId;
-import java.util.concurrent.CompletableFuture;
 
 /** What {@link Locks} need from a running node. Any thread. */
 public interface LockPort extends ClaimPort {
@@ -19,7 +18,4 @@ public interface LockPort extends ClaimPort {
      * @throws java.util.concurrent.RejectedExecutionException if the node has stopped
      */
     void onLoop(Runnable task, long delayMillis);
-
-    /** The future for a thread that may wait for it: in virtual time, waiting lets the time pass. */
-    <T> CompletableFuture<T> awaitable(CompletableFuture<T> future);
 }

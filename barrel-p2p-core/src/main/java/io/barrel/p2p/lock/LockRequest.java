@@ -26,6 +26,8 @@ record LockRequest(
         EXTEND,
         /** Tells the leader that the holder has finished. */
         RELEASE,
+        /** Asks the leader to end the grant with that token, for an operator on any node. */
+        FREE,
         /** Asks for the records of a name. */
         READ,
         /** As {@link #READ}, by a new leader. The receiver ignores the replies of former leaders from then on. */

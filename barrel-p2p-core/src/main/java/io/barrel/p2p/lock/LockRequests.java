@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The locks that this node asks for and holds. Repeats each request until a leader has decided. On the loop. */
@@ -87,6 +88,24 @@ final class LockRequests {
 
     void release(Lease lease, Consumer<Result> result) {
         begin(new Call(Kind.RELEASE, lease, 0, 0, null, context.now() + RELEASE_MILLIS, result));
+    }
+
+    /**
+     * Ends the grant that holds a lock now, whichever node has it.
+     *
+     * @param leases makes the lease of a grant with a token
+     */
+    void free(String name, LongFunction<Lease> leases, Consumer<Result> result) {
+        table.shared(name, context.scope()).stream()
+                .filter(Known::isHeld)
+                .findFirst()
+                .map(known -> leases.apply(known.record().token()))
+                .ifPresentOrElse(
+                        lease -> {
+                            candidacies.use(name, names()::contains);
+                            begin(new Call(Kind.FREE, lease, 0, 0, null, patience(), result));
+                        },
+                        () -> result.accept(Result.REFUSED));
     }
 
     void takeBack(Lease lease) {
@@ -165,7 +184,7 @@ final class LockRequests {
         Outcome outcome = reply.outcome();
         if (outcome == Outcome.DONE) {
             call.inDoubt = false;
-            if (call.kind != Kind.RELEASE) {
+            if (call.kind == Kind.ACQUIRE || call.kind == Kind.EXTEND) {
                 hold(call, reply);
             }
             finish(call, Result.DONE);

@@ -43,8 +43,8 @@ public final class Locks {
     private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
     private final AtomicLong tokens = new AtomicLong();
 
-    /** The futures that the loop is to complete, and how each is completed if the node stops before. */
-    private final Map<CompletableFuture<?>, Runnable> open = new ConcurrentHashMap<>();
+    /** What completes each future that the loop is to complete, if the node stops before. */
+    private final Map<Object, Runnable> open = new ConcurrentHashMap<>();
 
     private volatile @Nullable RunningLocks running;
 
@@ -85,6 +85,18 @@ public final class Locks {
         return lease;
     }
 
+    /** The locks that are held in the scope of this node, by name; none while it does not run. */
+    public CompletableFuture<List<LockStatus>> held() {
+        return onLoop(List.of(), (machine, result) -> result.accept(machine.held()));
+    }
+
+    /** Ends a lock, whichever node has it; {@link Result#REFUSED} if it is not held. The holder is not told. */
+    public CompletableFuture<Result> free(String name) {
+        String known = LockNames.of(name);
+        return call((requests, result) ->
+                requests.free(known, token -> new Lease(this, known, token, new CompletableFuture<>()), result));
+    }
+
     /** Completes when the node has started for the first time. */
     public CompletionStage<Void> whenStarted() {
         return firstStart.minimalCompletionStage();
@@ -104,10 +116,20 @@ public final class Locks {
 
     /** Makes a request on the loop; its result is {@link Result#UNDECIDED} if the node does not run. */
     CompletableFuture<Result> call(BiConsumer<LockRequests, Consumer<Result>> request) {
+        return onLoop(Result.UNDECIDED, (machine, result) -> request.accept(machine.requests(), result));
+    }
+
+    private <T> CompletableFuture<T> onLoop(T atStop, BiConsumer<LockMachine, Consumer<T>> work) {
         RunningLocks of = running;
-        CompletableFuture<Result> result = future(of, Result.UNDECIDED);
+        CompletableFuture<T> result = future(of, atStop);
         if (of != null) {
-            of.post(machine -> request.accept(machine.requests(), result::complete));
+            of.post(machine -> {
+                try {
+                    work.accept(machine, result::complete);
+                } catch (RuntimeException e) {
+                    result.completeExceptionally(e);
+                }
+            });
         }
         return result;
     }
@@ -121,8 +143,9 @@ public final class Locks {
 
     @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
     private void endAtStop(@Nullable RunningLocks of, CompletableFuture<?> future, Runnable end) {
-        open.put(future, end);
-        future.whenComplete((value, failure) -> open.remove(future));
+        Object key = new Object();
+        open.put(key, end);
+        future.whenComplete((value, failure) -> open.remove(key));
         if (of == null || of != running) {
             end.run();
         }

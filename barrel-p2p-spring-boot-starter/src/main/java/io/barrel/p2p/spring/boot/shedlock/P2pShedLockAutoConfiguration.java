@@ -1,7 +1,10 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.spring.boot.actuate.OperationAudit;
+import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -11,11 +14,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.annotation.Order;
 
 /**
  * Auto-configuration of ShedLock's locks, for an application that has ShedLock and no {@link LockProvider} of its own.
  */
-@AutoConfiguration(after = P2pAutoConfiguration.class)
+@AutoConfiguration(after = {P2pAutoConfiguration.class, P2pEndpointAutoConfiguration.class})
 @ConditionalOnClass(LockProvider.class)
 @ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
 public final class P2pShedLockAutoConfiguration {
@@ -32,5 +36,12 @@ public final class P2pShedLockAutoConfiguration {
     LockWork p2pLockWork(P2pLockProvider provider, ConfigurableListableBeanFactory beans) {
         provider.scheduledLocks(() -> ScheduledLocks.of(beans));
         return new LockWork(provider);
+    }
+
+    @Bean
+    @Order(63)
+    @ConditionalOnBean({P2pEndpoint.class, P2pLockProvider.class})
+    LockContributor p2pLockContributor(BarrelP2p node, OperationAudit audit) {
+        return new LockContributor(node, audit);
     }
 }

@@ -45,6 +45,7 @@ class P2pEndpointJmxTests {
                             "scope",
                             "leaders",
                             "leader",
+                            "locks",
                             "shards",
                             "sync",
                             "schedules",

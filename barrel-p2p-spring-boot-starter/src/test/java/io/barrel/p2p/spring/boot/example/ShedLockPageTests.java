@@ -7,7 +7,10 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,6 +22,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.util.StringUtils;
+import tools.jackson.databind.JsonNode;
 
 /** Does what docs/how-to/shedlock.md says, with the text of the page itself. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -52,6 +56,28 @@ class ShedLockPageTests {
                 task.send();
                 return sent(output) > before;
             });
+        }
+    }
+
+    @Test
+    void endpointShowsAndFreesALock(@TempDir Path directory) {
+        try (NodeApplication node = NodeApplication.start(
+                directory, "management.endpoint.p2p.access=unrestricted", "barrel.p2p.claim.arrival-timeout=0s")) {
+            LockProvider provider = node.context.getBean(LockProvider.class);
+            Duration day = Duration.ofDays(1);
+            provider.lock(new LockConfiguration(Instant.now(), "digest", day, day))
+                    .orElseThrow()
+                    .unlock();
+            JsonNode held = node.json("/p2p/locks").path("locks").path(0);
+            assertThat(held.path("lock").asString()).isEqualTo("digest");
+            assertThat(held.path("holder").asString()).isEqualTo(node.name().value());
+            assertThat(held.path("released").asBoolean()).isTrue();
+
+            assertThat(node.send("DELETE", "/p2p/locks/digest", null).statusCode())
+                    .isEqualTo(204);
+
+            assertThat(node.send("DELETE", "/p2p/locks/digest", null).body()).contains("unknown_lock");
+            assertThat(node.json("/p2p/locks").path("total").asInt()).isZero();
         }
     }
 

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.lock.Lease;
+import io.barrel.p2p.lock.LockStatus;
+import io.barrel.p2p.lock.Locks;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.test.TestCluster;
@@ -18,6 +20,7 @@ import io.barrel.p2p.test.TestNode;
 import java.time.Duration;
 import java.util.List;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +29,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 /** Locks while nodes stop, crash and are replaced. */
+@Tag("long")
 @ExtendWith(OutputCaptureExtension.class)
 class LockFailoverTests {
 
@@ -98,6 +102,25 @@ class LockFailoverTests {
                 assertThat(List.of(first.granted().join(), second.granted().join()))
                         .containsExactlyInAnyOrder(Lease.Result.DONE, Lease.Result.REFUSED);
             }
+        }
+    }
+
+    @Test
+    void operatorSeesAndFreesTheLockOfACrashedNode() {
+        try (LockCluster cluster = new LockCluster(3)) {
+            cluster.take(cluster.node(0), DAY, DAY);
+            cluster.nodes.crash(cluster.node(0));
+            cluster.advance(ofSeconds(1));
+            Locks locks = InternalApi.locks(cluster.node(1).p2p());
+            assertThat(locks.held().join())
+                    .map(LockStatus::holder)
+                    .containsExactly(cluster.node(0).name());
+
+            assertThat(locks.free(JOB).join()).isEqualTo(Lease.Result.DONE);
+
+            assertThat(locks.free(JOB).join()).isEqualTo(Lease.Result.REFUSED);
+            assertThat(locks.held().join()).isEmpty();
+            cluster.assertFree(cluster.node(2));
         }
     }
 
