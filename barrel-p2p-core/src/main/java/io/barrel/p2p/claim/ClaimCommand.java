@@ -1,6 +1,7 @@
 package io.barrel.p2p.claim;
 
 import io.barrel.p2p.replica.Command;
+import java.util.Map;
 
 /** A command to this node about a group of claims. */
 public sealed interface ClaimCommand extends Command {
@@ -32,6 +33,9 @@ public sealed interface ClaimCommand extends Command {
 
     /** The application has finished with a seat that is {@link SeatNotice.Releasing}, or after {@link Drain}. */
     record Released(String group, int seat, Fence fence) implements ClaimCommand {}
+
+    /** As {@link Released}, for several seats with their fences. */
+    record ReleasedAll(String group, Map<Integer, Fence> seats) implements ClaimCommand {}
 
     /** A resource refused this node because it has seen a greater fence. */
     record Refused(String group, int seat, Fence fence, Fence recorded) implements ClaimCommand {}

@@ -193,6 +193,8 @@ public final class ClaimReplica extends OwnedPart {
             participation.fit(fit.fit(), now());
         } else if (claim instanceof ClaimCommand.Released released) {
             participation.released(released.seat(), released.fence(), now());
+        } else if (claim instanceof ClaimCommand.ReleasedAll all) {
+            all.seats().forEach((seat, fence) -> participation.released(seat, fence, now()));
         } else if (claim instanceof ClaimCommand.Refused refused) {
             participation.refused(known, refused.seat(), refused.fence(), refused.recorded(), now());
         } else {

@@ -100,9 +100,9 @@ public final class Claims {
         return tell(new ClaimCommand.Resign(group, abstainMillis));
     }
 
-    /** The application has finished with a seat that moves. */
-    public void released(String group, int seat, Fence fence) {
-        order(new ClaimCommand.Released(group, seat, fence));
+    /** The application has finished with seats that move, which it had with these fences. */
+    public void released(String group, Map<Integer, Fence> seats) {
+        order(new ClaimCommand.ReleasedAll(group, Map.copyOf(seats)));
     }
 
     /** A resource refused this node because it has seen a greater fence. */
@@ -135,7 +135,7 @@ public final class Claims {
     private static boolean givesUp(ClaimCommand command) {
         return command instanceof ClaimCommand.Quit
                 || command instanceof ClaimCommand.Drain
-                || command instanceof ClaimCommand.Released
+                || command instanceof ClaimCommand.ReleasedAll
                 || command instanceof ClaimCommand.Decline;
     }
 

@@ -42,6 +42,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     private final int partitions;
     private final Claims claims;
     private final GroupCalls calls;
+    private final ReleaseBatch released;
     private final Consumer<JoinedGroup> onClose;
     private final List<OwnPartition> own;
 
@@ -64,10 +65,10 @@ final class JoinedGroup implements ShardGroup, SeatListener {
         this.partitions = options.partitions();
         this.claims = claims;
         this.onClose = onClose;
-        GroupCalls ofGroup = new GroupCalls(name, options, claims);
-        this.calls = ofGroup;
+        this.calls = new GroupCalls(name, options, claims);
+        this.released = new ReleaseBatch(group, claims);
         this.own = IntStream.range(0, partitions)
-                .mapToObj(partition -> new OwnPartition(group, partition, listener, ofGroup, claims))
+                .mapToObj(partition -> new OwnPartition(group, partition, listener, calls, released, claims))
                 .toList();
     }
 
@@ -77,7 +78,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
         if (state == State.JOINED) {
             own.get(seat).granted(fence);
         } else if (state == State.RETIRING) {
-            claims.released(group, seat, fence);
+            released.add(seat, fence);
         }
     }
 
@@ -113,6 +114,7 @@ final class JoinedGroup implements ShardGroup, SeatListener {
     synchronized void started() {
         state = State.JOINED;
         own.forEach(OwnPartition::forgetFailure);
+        released.clear();
         calls.restart();
     }
 

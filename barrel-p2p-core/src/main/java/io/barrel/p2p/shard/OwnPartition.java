@@ -37,6 +37,7 @@ final class OwnPartition {
     private final int partition;
     private final ShardListener listener;
     private final GroupCalls calls;
+    private final ReleaseBatch released;
     private final Claims claims;
     private final Runnable callAcquired = this::callAcquired;
     private final Runnable callReleasing = this::callReleasing;
@@ -56,11 +57,18 @@ final class OwnPartition {
     private CompletableFuture<Void> finished = CompletableFuture.completedFuture(null);
     private volatile @Nullable Fence held;
 
-    OwnPartition(String group, int partition, ShardListener listener, GroupCalls calls, Claims claims) {
+    OwnPartition(
+            String group,
+            int partition,
+            ShardListener listener,
+            GroupCalls calls,
+            ReleaseBatch released,
+            Claims claims) {
         this.group = group;
         this.partition = partition;
         this.listener = listener;
         this.calls = calls;
+        this.released = released;
         this.claims = claims;
     }
 
@@ -147,7 +155,7 @@ final class OwnPartition {
         Fence given = fence;
         clear();
         if (given != null) {
-            claims.released(group, partition, given);
+            released.add(partition, given);
         }
     }
 
@@ -217,7 +225,7 @@ final class OwnPartition {
             running.add(Method.RELEASING);
             if (calls.releaseMillis() == 0) {
                 // The application has chosen not to be waited for, so it is not late.
-                claims.released(group, partition, of);
+                released.add(partition, of);
             } else {
                 cancelTimeout = claims.schedule(calls.releaseMillis(), () -> timedOut(of));
             }
@@ -261,7 +269,7 @@ final class OwnPartition {
         Fence given = handOver;
         handOver = null;
         if (given != null) {
-            claims.released(group, partition, given);
+            released.add(partition, given);
         }
     }
 
