@@ -37,6 +37,10 @@ final class ScopeWarnings {
     }
 
     private void warn(Kind kind, String name, Sharing sharing) {
+        if (name.isEmpty()) {
+            // The election of the coordinator of locks, which applications share without harm.
+            return;
+        }
         if (kind == Kind.LOCK) {
             // A node takes part only while it uses the lock, and the conflict outlasts that.
             sharing.conflicts().forEach(application -> conflicts.report(kind, name, application));

@@ -16,6 +16,9 @@ public sealed interface ClaimCommand extends Command {
      */
     record Enter(String group, ClaimOptions options, boolean checked) implements ClaimCommand {}
 
+    /** The caller knows that no other node is about to claim a seat: if none takes part, this one need not wait for that. */
+    record Unopposed(String group) implements ClaimCommand {}
+
     /** Leaves the group. Others get the seats of this node at once. */
     record Quit(String group) implements ClaimCommand {}
 

@@ -183,6 +183,8 @@ public final class ClaimReplica extends OwnedPart {
         Group known = group(name);
         if (claim instanceof ClaimCommand.Quit) {
             participation.quit(known, now());
+        } else if (claim instanceof ClaimCommand.Unopposed) {
+            participation.unopposed(known, now());
         } else if (claim instanceof ClaimCommand.Drain) {
             participation.drain();
         } else if (claim instanceof ClaimCommand.Decline decline) {

@@ -100,6 +100,11 @@ public final class Claims {
         return tell(new ClaimCommand.Resign(group, abstainMillis));
     }
 
+    /** As {@link ClaimCommand.Unopposed}. */
+    public void unopposed(String group) {
+        order(new ClaimCommand.Unopposed(group));
+    }
+
     /** The application has finished with seats that move, which it had with these fences. */
     public void released(String group, Map<Integer, Fence> seats) {
         order(new ClaimCommand.ReleasedAll(group, Map.copyOf(seats)));

@@ -275,6 +275,13 @@ final class Participation {
                 .toList();
     }
 
+    /** As {@link ClaimCommand.Unopposed}. */
+    void unopposed(Group known, long now) {
+        if (Candidates.isAlone(known, self)) {
+            settle(0, now + SETTLE_MILLIS);
+        }
+    }
+
     /** Holds the seats that no other node has claimed for long enough. A node that others cannot reach waits for them. */
     private void settle(long linkedSince, long now) {
         if (linkedSince > now) {

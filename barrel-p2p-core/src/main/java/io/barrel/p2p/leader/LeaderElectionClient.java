@@ -133,6 +133,11 @@ public final class LeaderElectionClient implements LeaderElection {
         return Optional.ofNullable(leader(election, claims.group(NAMES.group(election))));
     }
 
+    /** Has this node lead at once if it is the only candidate. The caller knows that no other is about to campaign. */
+    public void unopposed(String election) {
+        claims.unopposed(NAMES.group(election));
+    }
+
     /** The leader and the candidates of an election, as this node knows them. */
     public GroupView group(String election) {
         return claims.group(NAMES.group(election));

@@ -5,11 +5,15 @@ import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.lock.LockReply.Outcome;
+import io.barrel.p2p.lock.LockRequest.Kind;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +34,9 @@ final class Candidacies {
     /** How long a name that this node does not ask for is kept after its lock has ended. */
     private static final long STANDBY_MILLIS = 10_000;
 
+    /** How long this node waits for the coordinator to lead a new name before it campaigns itself. */
+    private static final long OPENING_MILLIS = 1_000;
+
     /** Before the candidates of e3651f1, which have priority 0. */
     private static final CandidacyOptions OPTIONS =
             CandidacyOptions.builder().priority(1).build();
@@ -40,22 +47,27 @@ final class Candidacies {
     private final Predicate<String> isHeld;
     private final Map<String, Entered> names = new LinkedHashMap<>();
 
+    private final Coordinator coordinator;
+
+    /** The names for which this node has asked the coordinator and does not campaign yet, and until when it waits. */
+    private final Map<String, Long> opening = new LinkedHashMap<>();
+
     private static final class Entered {
-        final Candidacy candidacy;
+        /** Null while the name is opening. */
+        @Nullable
+        Candidacy candidacy;
+
         long keptUntil = Long.MIN_VALUE;
 
         /** When another node was last seen to lead. */
         long otherLedAt = Long.MIN_VALUE;
-
-        Entered(Candidacy candidacy) {
-            this.candidacy = candidacy;
-        }
     }
 
     /** @param isHeld whether a node of this application may hold the lock of a name */
     Candidacies(LockContext context, Predicate<String> isHeld) {
         this.context = context;
         this.isHeld = isHeld;
+        this.coordinator = new Coordinator(context);
     }
 
     /**
@@ -66,22 +78,71 @@ final class Candidacies {
      * @throws IllegalArgumentException if the application takes part in that election itself
      */
     boolean use(String name, Predicate<String> isInUse) {
-        if (!names.containsKey(name) && names.size() >= MAX_NAMES) {
-            String spare = names.entrySet().stream()
-                    .filter(entered -> !isInUse.test(entered.getKey()))
-                    .min(Comparator.<Map.Entry<String, Entered>, Boolean>comparing(
-                                    entered -> isHeld.test(entered.getKey()))
-                            .thenComparingLong(entered -> entered.getValue().keptUntil))
-                    .map(Map.Entry::getKey)
-                    .orElse(null);
-            if (spare == null) {
-                return false;
-            }
-            quit(spare);
+        if (!makeRoom(name, isInUse)) {
+            return false;
         }
-        enter(name);
+        NodeId opener = coordinator.node();
+        if (!has(name) && opener != null && candidates(name).isEmpty()) {
+            askToOpen(name, opener);
+        } else if (!opening.containsKey(name)) {
+            enter(name);
+        }
         used(name);
         return true;
+    }
+
+    private boolean makeRoom(String name, Predicate<String> isInUse) {
+        if (has(name) || names.size() < MAX_NAMES) {
+            return true;
+        }
+        Optional<String> spare = names.entrySet().stream()
+                .filter(entered -> !isInUse.test(entered.getKey()))
+                .min(Comparator.<Map.Entry<String, Entered>, Boolean>comparing(entered -> isHeld.test(entered.getKey()))
+                        .thenComparingLong(entered -> entered.getValue().keptUntil))
+                .map(Map.Entry::getKey);
+        spare.ifPresent(this::quit);
+        return spare.isPresent();
+    }
+
+    private void askToOpen(String name, NodeId opener) {
+        coordinator.enter();
+        names.put(name, new Entered());
+        opening.put(name, context.now() + OPENING_MILLIS);
+        context.send(opener, LockRequest.about(Kind.OPEN, name, context.scope()), reply -> {
+            if (reply.outcome() != Outcome.DONE) {
+                opening.replace(name, Long.MIN_VALUE);
+            }
+            proceed();
+        });
+    }
+
+    /** Campaigns for the names that have been opened, or for which the coordinator is no longer waited for. */
+    void proceed() {
+        for (Map.Entry<String, Long> of : List.copyOf(opening.entrySet())) {
+            if (context.now() >= of.getValue() || leader(of.getKey()) != null) {
+                enterIfPossible(of.getKey());
+            }
+        }
+    }
+
+    /**
+     * As the coordinator, leads a name without candidates at once. Returns whether it does, or has taken part before.
+     *
+     * @param sender the scope of the node that asks
+     */
+    boolean open(String name, Scope sender, Predicate<String> isInUse) {
+        if (has(name) && !opening.containsKey(name)) {
+            return true;
+        }
+        boolean opens = coordinator.mayOpenFor(sender)
+                && candidates(name).isEmpty()
+                && makeRoom(name, isInUse)
+                && enterIfPossible(name);
+        if (opens) {
+            context.elections().unopposed(LockNames.election(name));
+            used(name);
+        }
+        return opens;
     }
 
     /** Keeps a name, if this node takes part, because a request has come. */
@@ -95,17 +156,29 @@ final class Candidacies {
     /** Takes part if the lock is held and there is room. */
     void standBy(String name) {
         if (!names.containsKey(name) && names.size() < MAX_NAMES && isHeld.test(name)) {
-            try {
-                enter(name);
-            } catch (IllegalArgumentException e) {
-                log.atDebug().setCause(e).log("The application takes part in the election of lock {} itself", name);
-            }
+            enterIfPossible(name);
+        }
+    }
+
+    private boolean enterIfPossible(String name) {
+        try {
+            enter(name);
+            return true;
+        } catch (IllegalArgumentException e) {
+            log.atDebug().setCause(e).log("The application takes part in the election of lock {} itself", name);
+            quit(name);
+            return false;
         }
     }
 
     private void enter(String name) {
-        Entered entered = names.computeIfAbsent(
-                name, key -> new Entered(context.elections().campaign(LockNames.election(name), OPTIONS)));
+        Entered entered = names.getOrDefault(name, new Entered());
+        if (entered.candidacy == null) {
+            entered.candidacy = context.elections().campaign(LockNames.election(name), OPTIONS);
+        }
+        names.put(name, entered);
+        opening.remove(name);
+        coordinator.enter();
         observe(name, entered);
     }
 
@@ -118,14 +191,19 @@ final class Candidacies {
 
     private void quit(String name) {
         Entered entered = names.remove(name);
-        if (entered != null) {
+        opening.remove(name);
+        if (entered != null && entered.candidacy != null) {
             entered.candidacy.close();
+        }
+        if (names.isEmpty()) {
+            coordinator.quit();
         }
     }
 
     /** Notes who leads, and leaves the elections that nobody needs. */
     void review(Predicate<String> isInUse) {
         long now = context.now();
+        coordinator.review();
         for (Map.Entry<String, Entered> of : List.copyOf(names.entrySet())) {
             String name = of.getKey();
             Entered entered = of.getValue();
@@ -175,7 +253,7 @@ final class Candidacies {
     @Nullable
     Leadership leadership(String name) {
         Entered entered = names.get(name);
-        return entered == null
+        return entered == null || entered.candidacy == null
                 ? null
                 : entered.candidacy.leadership().filter(Leadership::isHeld).orElse(null);
     }

@@ -1,7 +1,7 @@
 package io.barrel.p2p.lock;
 
 import io.barrel.p2p.claim.GroupView;
-import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.leader.LeaderElectionClient;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.scope.Scope;
@@ -30,7 +30,7 @@ interface LockContext {
     /** Whether a member is alive or only suspected. */
     boolean isPresent(NodeId node);
 
-    LeaderElection elections();
+    LeaderElectionClient elections();
 
     /** The leader and the candidates of an election. */
     GroupView election(String election);

@@ -99,6 +99,11 @@ final class LockMachine {
             case ACQUIRE, EXTEND, RELEASE, FREE -> decisions.decide(from, request, reply);
             case READ -> reply.accept(LockReply.of(Outcome.DONE, table.timed(request.name(), request.scope())));
             case TAKE_OVER -> reply.accept(LockReply.of(Outcome.DONE, requests.takenOver(from, request)));
+            case OPEN ->
+                reply.accept(LockReply.of(
+                        candidacies.open(request.name(), request.scope(), requests.names()::contains)
+                                ? Outcome.DONE
+                                : Outcome.REFUSED));
             case CONFLICT -> {
                 conflicts.report(request.name(), request.scope());
                 reply.accept(LockReply.of(Outcome.DONE));
@@ -119,6 +124,7 @@ final class LockMachine {
             reviewAt = now + PERIOD_MILLIS;
             review();
         }
+        candidacies.proceed();
         requests.proceed();
     }
 

@@ -33,7 +33,9 @@ record LockRequest(
         /** As {@link #READ}, by a new leader. The receiver ignores the replies of former leaders from then on. */
         TAKE_OVER,
         /** Tells that the application of the sender uses the name too. */
-        CONFLICT
+        CONFLICT,
+        /** Asks the {@link Coordinator} to lead the election of a name that has no candidates. */
+        OPEN
     }
 
     /** A request that is not about one grant. */

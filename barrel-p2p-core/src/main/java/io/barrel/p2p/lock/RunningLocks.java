@@ -2,7 +2,7 @@ package io.barrel.p2p.lock;
 
 import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.GroupView;
-import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.leader.LeaderElectionClient;
 import io.barrel.p2p.lock.LockReply.Outcome;
 import io.barrel.p2p.map.LockMap;
 import io.barrel.p2p.messaging.MessagingException;
@@ -226,7 +226,7 @@ final class RunningLocks implements LockContext {
     }
 
     @Override
-    public LeaderElection elections() {
+    public LeaderElectionClient elections() {
         return services.elections();
     }
 

@@ -22,7 +22,7 @@ final class Takeovers {
      * How long a leader waits after it last saw its predecessor lead, which is no candidate any more if it resigned. A
      * broadcast that was lost is repeated within a second, and leaders are seen once in a period.
      */
-    private static final long PREDECESSOR_MILLIS = 1_000 + LockMachine.PERIOD_MILLIS;
+    static final long PREDECESSOR_MILLIS = 1_000 + LockMachine.PERIOD_MILLIS;
 
     /** A candidate that is alive and does not answer is not waited for any longer: its broadcasts have arrived by then. */
     private static final long PATIENCE_MILLIS = 10_000;

@@ -1,0 +1,20 @@
+package io.barrel.p2p.scope;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.google.protobuf.ByteString;
+import io.barrel.p2p.fuzz.Hostile;
+
+class ScopeCodecFuzzTests {
+
+    @FuzzTest
+    void whatDecodesEncodesToTheSame(FuzzedDataProvider data) {
+        ByteString value = ByteString.copyFrom(data.consumeRemainingAsBytes());
+        Scope scope = Hostile.decoded(() -> ScopeCodec.decode(value)).orElse(Scope.NONE);
+
+        assertThat(ScopeCodec.decodeOrNone(value)).isEqualTo(scope);
+        assertThat(ScopeCodec.decode(ScopeCodec.encode(scope))).isEqualTo(scope);
+    }
+}
