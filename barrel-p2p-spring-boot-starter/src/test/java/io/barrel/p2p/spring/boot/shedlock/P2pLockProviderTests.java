@@ -245,6 +245,8 @@ class P2pLockProviderTests {
     @Test
     void stoppedNodeAndNodeThatHasLeftAreRefusedAtOnce() {
         cluster.nodes.stop(a);
+        // Otherwise it might join the node that has left, which would make that a member again.
+        cluster.nodes.stop(c);
         cluster.nodes.await(b.p2p().leave().toCompletableFuture()::isDone, LONG);
         Duration before = cluster.nodes.now();
 
