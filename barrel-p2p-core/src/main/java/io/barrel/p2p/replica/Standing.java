@@ -6,5 +6,12 @@ package io.barrel.p2p.replica;
  * @param incarnation its latest incarnation
  * @param present whether it is alive or only suspected
  * @param suspected whether another node could not reach it and it has not refuted the suspicion yet
+ * @param left whether it has left the cluster in order
  */
-public record Standing(long incarnation, boolean present, boolean suspected) {}
+public record Standing(long incarnation, boolean present, boolean suspected, boolean left) {
+
+    /** A member that has not left. */
+    public Standing(long incarnation, boolean present, boolean suspected) {
+        this(incarnation, present, suspected, false);
+    }
+}

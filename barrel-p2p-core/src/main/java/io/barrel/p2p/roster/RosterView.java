@@ -71,7 +71,11 @@ final class RosterView implements Roster {
             return null;
         }
         MemberStatus status = RosterCodec.status(entry);
-        return new Standing(RosterCodec.incarnation(entry), status.isPresent(), status == MemberStatus.SUSPECT);
+        return new Standing(
+                RosterCodec.incarnation(entry),
+                status.isPresent(),
+                status == MemberStatus.SUSPECT,
+                status == MemberStatus.LEFT);
     }
 
     /** Updates a member; null to remove it. */

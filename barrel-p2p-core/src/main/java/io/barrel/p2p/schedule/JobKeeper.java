@@ -106,6 +106,11 @@ final class JobKeeper {
         }
     }
 
+    /** Whether the application on this node has any job. */
+    boolean hasAny() {
+        return !jobs.isEmpty();
+    }
+
     /** Whether the application on this node has that job. */
     boolean has(String name) {
         return jobs.containsKey(name);

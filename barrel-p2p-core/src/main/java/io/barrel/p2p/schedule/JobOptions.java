@@ -114,7 +114,7 @@ public final class JobOptions {
 
         /**
          * Sets {@link JobOptions#attempts}, 1 to {@value #MAX_ATTEMPTS}; 10 if not set. The second attempt follows
-         * after 1 s. The pause doubles with each further one, up to 10 min.
+         * after 1 s. The pause doubles with each further one, up to 10 min, and up to the time between two ticks unless missed ticks are {@link Missed#ALL} run.
          */
         public Builder attempts(int attempts) {
             this.attempts = attempts;

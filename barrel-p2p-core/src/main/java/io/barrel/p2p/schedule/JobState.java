@@ -351,8 +351,13 @@ record JobState(
                 declaration, previous, same, null, at, missedEver, newLast, newFailure, control, Attempt.NONE);
     }
 
+    /** Later ticks wait for the retries. Unless they are all made up for, a pause is no longer than the time between two. */
     private long retryMillis() {
         int doublings = Math.min(turn.attempt() - 1, MOST_DOUBLINGS);
-        return Math.min(LAST_RETRY_MILLIS, FIRST_RETRY_MILLIS << doublings);
+        long pause = Math.min(LAST_RETRY_MILLIS, FIRST_RETRY_MILLIS << doublings);
+        long period = turn.following() - turn.scheduledFor();
+        return period <= 0 || declaration.missed() == Missed.ALL
+                ? pause
+                : Math.min(pause, Math.max(period, FIRST_RETRY_MILLIS));
     }
 }

@@ -19,6 +19,8 @@ final class OwnRuns {
     private final Set<String> abandoned = new HashSet<>();
 
     private int underWay;
+    private int taken;
+    private boolean used;
 
     /**
      * One run.
@@ -35,6 +37,17 @@ final class OwnRuns {
     /** Creates the runs of a node that has not run anything. */
     OwnRuns(Threads threads) {
         this.threads = threads;
+    }
+
+    /** Tells whether this node has code to run here, for which a thread is then kept. */
+    void used(boolean isUsed) {
+        threads.users(Boolean.compare(isUsed, used));
+        used = isUsed;
+    }
+
+    private void take(int count) {
+        threads.changed(taken, taken + count);
+        taken += count;
     }
 
     /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
@@ -62,32 +75,32 @@ final class OwnRuns {
         OwnRun run = last.get(job);
         if (run != null && end(job, run.scheduledFor(), run.attempt(), result)) {
             abandoned.add(job);
-            threads.take();
+            take(1);
             threads.abandoned(1);
         }
     }
 
     /** How many more can begin. */
     int free() {
-        return threads.free();
+        return threads.free(taken);
     }
 
     /** Keeps room for a job that is about to begin. */
     void reserve(String job) {
         if (reserved.add(job)) {
-            threads.take();
+            take(1);
         }
     }
 
     void release(String job) {
         if (reserved.remove(job)) {
-            threads.release();
+            take(-1);
         }
     }
 
     /** Keeps no room any longer. */
     void release() {
-        reserved.forEach(job -> threads.release());
+        take(-reserved.size());
         reserved.clear();
     }
 
@@ -103,13 +116,13 @@ final class OwnRuns {
     void begin(String job, long scheduledFor, int attempt) {
         last.put(job, new OwnRun(scheduledFor, attempt, null));
         underWay++;
-        threads.take();
+        take(1);
     }
 
     /** Records the end of a run. Returns false if that run was not under way. */
     boolean end(String job, long scheduledFor, int attempt, Result result) {
         if (abandoned.remove(job)) {
-            threads.release();
+            take(-1);
             threads.abandoned(-1);
             return false;
         }
@@ -119,7 +132,7 @@ final class OwnRuns {
         }
         last.put(job, new OwnRun(scheduledFor, attempt, result));
         underWay--;
-        threads.release();
+        take(-1);
         return true;
     }
 

@@ -50,11 +50,12 @@ public final class Reminder {
     /**
      * Comes once, at that time. At once if the time has passed.
      *
-     * @throws IllegalArgumentException if the time is before 1970 or after 2099
+     * @throws IllegalArgumentException unless the time is after the beginning of 1970 and before 2100
      */
     public static Reminder at(Instant time) {
         if (time.isBefore(FIRST) || !time.isBefore(END)) {
-            throw new IllegalArgumentException("The time of a reminder must be from 1970 to 2099, not " + time);
+            throw new IllegalArgumentException(
+                    "The time of a reminder must be after the beginning of 1970 and before 2100, not " + time);
         }
         return new Reminder(time, null, null, JobOptions.DEFAULT, ByteString.EMPTY, false);
     }

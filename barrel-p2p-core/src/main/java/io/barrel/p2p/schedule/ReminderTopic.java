@@ -170,6 +170,7 @@ final class ReminderTopic {
         timeoutMillis = handlerTimeoutMillis;
         if (!handled) {
             handled = true;
+            runs.used(true);
             unseen = entries.all().keySet().iterator();
             outputs.accept(new PartOutput.Order(new ClaimCommand.Enter(NAMES.group(name), OPTIONS, false)));
         }
@@ -179,6 +180,7 @@ final class ReminderTopic {
     void quit() {
         if (handled) {
             handled = false;
+            runs.used(false);
             loseSeats();
             unseen = Collections.emptyIterator();
             runs.release();

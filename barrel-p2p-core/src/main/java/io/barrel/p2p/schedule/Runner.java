@@ -13,7 +13,7 @@ import io.barrel.p2p.wire.NodeId;
  */
 record Runner(NodeId node, long life, long since) {
 
-    /** How long to wait after a node has taken a new incarnation: its runs may become known later than that. */
+    /** How long to wait after a node has left or taken a new incarnation: what became of its runs may become known later than that. */
     private static final long OUTDATED_MILLIS = 2_000;
 
     /** How long to wait for the end of a run if the roster does not know its node. */
@@ -36,7 +36,7 @@ record Runner(NodeId node, long life, long since) {
             return UNKNOWN_MILLIS;
         }
         if (!standing.present()) {
-            return 0;
+            return standing.left() ? OUTDATED_MILLIS : 0;
         }
         return ports.clock().isLater(standing.incarnation(), life) ? OUTDATED_MILLIS : Long.MAX_VALUE;
     }

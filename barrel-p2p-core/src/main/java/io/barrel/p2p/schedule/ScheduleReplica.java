@@ -268,6 +268,7 @@ public final class ScheduleReplica implements DurablePart {
 
     /** Reviews the jobs that have changed or are due, until no further change follows. */
     private void review() {
+        runs.used(keeper.hasAny());
         agenda.take(now, changed::add);
         changed.addAll(keeper.progress().takeWaiting());
         while (!changed.isEmpty()) {

@@ -21,7 +21,9 @@ class JobStateTests {
 
     @Test
     void attemptsComeLaterAndLaterAndThenTheNextTick() {
-        JobState state = begun;
+        JobState state = JobState.begin(new Declaration("every:PT1M", Missed.ALL, 0, 12))
+                .planned(new Plan(TICK - 60_000, TICK, TICK + 60_000, 0))
+                .begun(NODE, 0);
         List<Long> waits = new ArrayList<>();
         while (state.turn().scheduledFor() == TICK) {
             state = state.ended(NODE, FAILED, TICK);
@@ -39,6 +41,16 @@ class JobStateTests {
             assertThat(run.isGivenUp()).isTrue();
             assertThat(run.attempt()).isEqualTo(12);
         });
+    }
+
+    @Test
+    void pauseIsNoLongerThanThePeriodIfTicksMayBeMissed() {
+        JobState state = begun;
+        for (int attempt = 1; attempt < 11; attempt++) {
+            state = state.ended(NODE, FAILED, TICK).begun(NODE, 0);
+        }
+
+        assertThat(state.ended(NODE, FAILED, TICK).due()).isEqualTo(TICK + 60_000);
     }
 
     @Test

@@ -68,7 +68,7 @@ class ReminderTests {
                 .isEmpty();
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Reminder.at(Instant.parse(time)))
-                .withMessageContaining("from 1970 to 2099");
+                .withMessageContaining("before 2100");
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaTimer;
+import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -55,7 +56,7 @@ class ScheduleReplicaTests {
             new HybridClock(this::wall, Duration.ofMinutes(1)),
             this::wall,
             () -> false,
-            node -> null,
+            node -> new Standing(1, false, false, true),
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
@@ -153,6 +154,29 @@ class ScheduleReplicaTests {
                             .state();
                     assertThat(state).isNotNull().extracting(JobState::runner).isNotNull();
                 });
+    }
+
+    @Test
+    void endOfARunMayArriveAfterTheNewsThatItsNodeHasLeft() {
+        NodeId other = NodeId.of("other@h");
+        Runner runner = new Runner(other, 1, EPOCH);
+        JobState running = JobState.begin(DECLARATION)
+                .planned(Plan.of(EACH_MINUTE, JobOptions.DEFAULT, EPOCH - 60_000, EPOCH))
+                .begun(runner, 0);
+        hear(other, 0, running);
+        have("job");
+
+        pass(Duration.ofSeconds(1));
+        hear(other, 1, running.ended(runner, Result.DONE, wall()));
+        pass(Duration.ofSeconds(5));
+
+        assertThat(take(ScheduleNotice.Run.class)).isNull();
+        assertThat(entry("job").state()).extracting(JobState::ran).isEqualTo(EPOCH);
+    }
+
+    private void hear(NodeId writer, int step, JobState state) {
+        ScheduleEntry entry = new ScheduleEntry(ScheduleCodec.JOBS, "job", 1, step, writer, 0, ByteString.EMPTY, state);
+        handle(new ReplicaInput.Delta(writer, List.of(ScheduleCodec.encode(entry, state))));
     }
 
     @Test

@@ -108,6 +108,38 @@ class RunFailoverTests {
     }
 
     @Test
+    void tickThatKeepsFailingHoldsUpAFrequentJobForTenTicksAtMost() {
+        nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), nodes.recorded(0, occurrence -> {
+            if (occurrence.id().equals(nodes.runs.get(0).occurrence.id())) {
+                throw new IllegalStateException("bad input");
+            }
+            done.add(occurrence.id());
+        }));
+        nodes.until(() -> !nodes.runs.isEmpty());
+
+        nodes.pass(20);
+
+        assertThat(nodes.runs.get(9).occurrence.attempt()).isEqualTo(10);
+        assertThat(done).isNotEmpty();
+    }
+
+    @Test
+    void slowHandlersOfOneTopicLeaveThreadsToJobsAndOtherTopics() {
+        nodes.at(0).jobs.schedule("job", Recurrence.every(Duration.ofSeconds(2)), nodes.recorded(0, occurrence -> {}));
+        nodes.at(0).reminders.handle("topic", occurrence -> nodes.work(Duration.ofMinutes(1)));
+        nodes.at(0).reminders.handle("other", occurrence -> done.add(occurrence.job()));
+        remind(30, 1);
+        nodes.pass(4);
+        int ticks = nodes.runs.size();
+
+        nodes.await(nodes.at(0).reminders.schedule("other", "soon", Reminder.in(Duration.ofSeconds(1))));
+        nodes.pass(10);
+
+        assertThat(done).containsExactly("soon");
+        assertThat(nodes.runs.size() - ticks).isGreaterThanOrEqualTo(5);
+    }
+
+    @Test
     void attemptsOfAJobGoRoundTheNodes() {
         for (int node = 0; node < 3; node++) {
             have(node, true, THROWS);
