@@ -26,7 +26,7 @@ final class Group {
     private final Map<NodeId, Said> said = new TreeMap<>();
 
     /** Of what was said, the claims of the nodes that share the name with this one, even if they are gone. */
-    private final List<Said> shared = new ArrayList<>();
+    private final Map<NodeId, Said> shared = new TreeMap<>();
 
     /**
      * The last claims of nodes of e3651f1 that have withdrawn and still run. They look at the group to decide whether to
@@ -94,12 +94,12 @@ final class Group {
         shared.clear();
         said.values().stream()
                 .filter(of -> Sharing.shares(own, of.party().scope(), scopes))
-                .forEach(shared::add);
+                .forEach(of -> shared.put(of.party().node(), of));
         present.clear();
         List<Participant> participants = new ArrayList<>();
         int seats = 0;
         long first = Long.MAX_VALUE;
-        for (Said of : shared) {
+        for (Said of : shared.values()) {
             if (counting.contains(of.party().node())) {
                 Claim claim = of.claim();
                 present.put(of.entry().owner(), claim);
@@ -182,8 +182,12 @@ final class Group {
     private void findHeirs() {
         heirs.clear();
         Map<Integer, Long> terms = new HashMap<>();
-        for (Said of : shared) {
+        for (Said of : shared.values()) {
             for (HandOver handed : of.claim().handed()) {
+                if (said.containsKey(handed.heir()) && !shared.containsKey(handed.heir())) {
+                    // A node without a scope has named one of another application, whose claim this node never counts.
+                    continue;
+                }
                 for (int seat : handed.seats()) {
                     if (handed.term() >= terms.getOrDefault(seat, lastTerm(seat))) {
                         terms.put(seat, handed.term());
@@ -196,7 +200,7 @@ final class Group {
 
     /** The greatest known term of a seat, including terms of nodes that are gone. */
     private long lastTerm(int seat) {
-        return shared.stream()
+        return shared.values().stream()
                 .mapToLong(of -> of.claim().held().getOrDefault(seat, 0L))
                 .max()
                 .orElse(0);

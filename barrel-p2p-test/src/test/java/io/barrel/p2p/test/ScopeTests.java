@@ -112,6 +112,24 @@ class ScopeTests {
         }
     }
 
+    @Test
+    void scopedNodeDoesNotWaitForASuccessorOfAnotherApplication() {
+        try (ScopedApplications all = new ScopedApplications(6)) {
+            Instance old = all.start("orders", null);
+            all.run(SETTLED);
+            Instance billing = all.start("billing", null);
+            all.run(Duration.ofSeconds(3));
+            Instance scoped = all.start("orders", "orders");
+            all.run(Duration.ofSeconds(3));
+            assertThat(old.leads()).isTrue();
+
+            old.candidacy().close();
+            all.run(Duration.ofSeconds(2));
+
+            assertThat(List.of(billing, scoped)).allMatch(Instance::leads);
+        }
+    }
+
     private static List<NameConflict> conflictsWith(String application) {
         return Stream.of(Kind.JOB, Kind.ELECTION, Kind.SHARDS)
                 .map(kind -> new NameConflict(kind, NAME, application))
