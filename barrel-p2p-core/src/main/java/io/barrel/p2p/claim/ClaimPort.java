@@ -2,7 +2,6 @@ package io.barrel.p2p.claim;
 
 import io.barrel.p2p.replica.PartPort;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** What {@link Claims} need from a running node. Any thread. */
 public interface ClaimPort extends PartPort {
@@ -14,15 +13,11 @@ public interface ClaimPort extends PartPort {
     long wallMillis();
 
     /**
-     * Runs a task that does not block after a delay, unless the node stops before. By default in real time.
+     * Runs a task that does not block after a delay, unless the node stops before.
      *
      * @return cancels the task
      */
-    default Runnable schedule(long delayMillis, Runnable task) {
-        CompletableFuture<Void> timer =
-                CompletableFuture.runAsync(task, CompletableFuture.delayedExecutor(delayMillis, TimeUnit.MILLISECONDS));
-        return () -> timer.cancel(false);
-    }
+    Runnable schedule(long delayMillis, Runnable task);
 
     /** The future that an application gets. In a cluster with virtual time, waiting for it lets time pass. */
     default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {

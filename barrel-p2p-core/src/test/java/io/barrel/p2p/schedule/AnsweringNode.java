@@ -32,6 +32,11 @@ final class AnsweringNode implements ClaimPort {
     }
 
     @Override
+    public Runnable schedule(long delayMillis, Runnable task) {
+        throw new UnsupportedOperationException("the clients of jobs and reminders set no timers");
+    }
+
+    @Override
     public long now() {
         return 0;
     }

@@ -5,6 +5,7 @@ import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.replica.ReplicatedPart;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The application of a simulated node, from one start of that node to its end. Its threads take virtual time. */
 abstract class SimApplication implements ClaimPort {
@@ -35,6 +36,17 @@ abstract class SimApplication implements ClaimPort {
     @Override
     public final <P extends ReplicatedPart> P part(String name, Class<P> type) {
         return cluster.protocols().machine(node).part(name, type);
+    }
+
+    @Override
+    public final Runnable schedule(long delayMillis, Runnable task) {
+        AtomicBoolean cancelled = new AtomicBoolean();
+        cluster.protocols().later(node, life, Duration.ofMillis(delayMillis), () -> {
+            if (!cancelled.get()) {
+                task.run();
+            }
+        });
+        return () -> cancelled.set(true);
     }
 
     @Override
