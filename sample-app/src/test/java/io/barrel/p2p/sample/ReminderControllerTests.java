@@ -63,7 +63,7 @@ class ReminderControllerTests {
                 "{\"text\": \" \", \"in\": \"PT10S\"} | 1 to 200 characters",
                 "{\"text\": \"tea\"} | needs a time",
                 "{\"text\": \"tea\", \"at\": \"2020-01-02T03:04:05Z\"} | has not passed",
-                "{\"text\": \"tea\", \"at\": \"+1000000000-01-02T03:04:05Z\"} | to 2099",
+                "{\"text\": \"tea\", \"at\": \"+1000000000-01-02T03:04:05Z\"} | before 2100",
                 "{\"text\": \"tea\", \"in\": \"-PT1S\"} | from 0 to 36,500 days"
             })
     void whatIsNoReminderIsRefusedWithAReason(String json, String reason) {

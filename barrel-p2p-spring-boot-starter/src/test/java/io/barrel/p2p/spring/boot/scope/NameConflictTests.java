@@ -7,6 +7,7 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,9 @@ class NameConflictTests {
                 NodeApplication billing = start("billing", "barrel.p2p.contact-nodes=" + orders.contact());
                 NodeApplication mail =
                         start("mail", "barrel.p2p.contact-nodes=" + orders.contact(), "barrel.p2p.scope=application")) {
+            // Not before: while an application starts, it resets the logging of all.
+            Stream.of(orders, billing, mail).forEach(of -> of.node().leaders().campaign("cleanup"));
+
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 assertThat(orders.json("/p2p/scope")).hasToString(CONFLICT.formatted("orders", "billing"));
                 assertThat(billing.json("/p2p").path("scope")).hasToString(CONFLICT.formatted("billing", "orders"));
@@ -50,8 +54,6 @@ class NameConflictTests {
     private NodeApplication start(String application, String... properties) {
         String[] all = Arrays.copyOf(properties, properties.length + 1);
         all[properties.length] = "spring.application.name=" + application;
-        NodeApplication started = NodeApplication.start(base.resolve(application), all);
-        started.node().leaders().campaign("cleanup");
-        return started;
+        return NodeApplication.start(base.resolve(application), all);
     }
 }
