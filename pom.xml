@@ -372,6 +372,13 @@
                         <parameter>
                             <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                             <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                            <!-- Package-private in e3651f1, so no program can call them; japicmp reports their removal all the same. -->
+                            <excludes>
+                                <exclude>io.barrel.p2p.schedule.JobStatus#JobStatus(java.lang.String,io.barrel.p2p.schedule.JobState,com.google.protobuf.ByteString,java.util.List)</exclude>
+                                <exclude>io.barrel.p2p.shard.ShardStatus#ShardStatus(java.lang.String,int,java.util.Map,java.util.List)</exclude>
+                                <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.BarrelP2p,java.time.Duration)</exclude>
+                                <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.leader.LeaderElection,java.util.function.Supplier,io.barrel.p2p.spring.boot.shedlock.LockTime,java.time.Duration)</exclude>
+                            </excludes>
                             <overrideCompatibilityChangeParameters>
                                 <!-- An attribute of an annotation, which japicmp takes for abstract even where it has a default. -->
                                 <overrideCompatibilityChangeParameter>

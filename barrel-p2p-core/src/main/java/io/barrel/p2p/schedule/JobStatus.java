@@ -16,21 +16,12 @@ public final class JobStatus {
     private final List<Participant> nodes;
     private final boolean overrunning;
 
-    JobStatus(String name, JobState state, ByteString runs, List<Participant> nodes) {
-        this(name, state, runs, nodes, false);
-    }
-
-    private JobStatus(String name, JobState state, ByteString runs, List<Participant> nodes, boolean overrunning) {
+    JobStatus(String name, JobState state, ByteString runs, List<Participant> nodes, boolean overrunning) {
         this.overrunning = overrunning;
         this.name = name;
         this.state = state;
         this.runs = runs;
         this.nodes = List.copyOf(nodes);
-    }
-
-    /** The same, with whether a run is overrunning. */
-    JobStatus withOverrunning(boolean isOverrunning) {
-        return new JobStatus(name, state, runs, nodes, isOverrunning);
     }
 
     /** The name of the job. */

@@ -168,7 +168,7 @@ public final class SchedulesClient implements Schedules {
                 || (!nodes.isEmpty()
                         && state.isOverrunning(
                                 running.get().map(ClaimPort::wallMillis).orElse(0L)));
-        return Stream.of(new JobStatus(job.name(), state, job.runs(), nodes).withOverrunning(overrunning));
+        return Stream.of(new JobStatus(job.name(), state, job.runs(), nodes, overrunning));
     }
 
     private static ActiveRuns.Key key(String job) {

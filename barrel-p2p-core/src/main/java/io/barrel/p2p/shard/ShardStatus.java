@@ -16,11 +16,7 @@ public final class ShardStatus {
     private final int acquiring;
     private final List<Integer> failed;
 
-    ShardStatus(String name, int partitions, Map<NodeId, Integer> owners, List<NodeId> conflicting) {
-        this(name, partitions, owners, conflicting, 0, List.of());
-    }
-
-    private ShardStatus(
+    ShardStatus(
             String name,
             int partitions,
             Map<NodeId, Integer> owners,
@@ -33,11 +29,6 @@ public final class ShardStatus {
         this.conflicting = List.copyOf(conflicting);
         this.acquiring = acquiring;
         this.failed = List.copyOf(failed);
-    }
-
-    /** The same, with the partitions that the listener on this node is acquiring or has failed to acquire. */
-    ShardStatus withListener(int acquiringHere, List<Integer> failedHere) {
-        return new ShardStatus(name, partitions, owners, conflicting, acquiringHere, failedHere);
     }
 
     /** The name of the group. */

@@ -143,7 +143,12 @@ public final class ShardingClient implements Sharding {
             }
         }
         JoinedGroup here = joined.get(name);
-        ShardStatus status = new ShardStatus(name, view.seats(), owners, conflicting);
-        return here == null ? status : status.withListener(here.acquiring(), here.failed());
+        return new ShardStatus(
+                name,
+                view.seats(),
+                owners,
+                conflicting,
+                here == null ? 0 : here.acquiring(),
+                here == null ? List.of() : here.failed());
     }
 }
