@@ -34,7 +34,7 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>A call from Spring's scheduler is also refused if the scheduler of another node has run the same tick, even without
  * {@code lockAtLeastFor}.
  *
- * <p>A call waits until a leader has decided: about a second for a name that no node has used for six minutes, some
+ * <p>A call waits until a leader has decided: about a second if no lock was used for six minutes, some
  * seconds after a crash of the leader, and some 20 s after the start of a node that finds no other. After 30 s it returns
  * empty. While the node is stopping, is stopped or has left its cluster, calls return empty at once.
  *
@@ -104,8 +104,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         } catch (TimeoutException e) {
             throw new LockException(
                     "Cannot lock " + name + ": the node has not started within " + Locks.PATIENCE.toSeconds()
-                            + " s. Take"
-                            + " the lock in an ApplicationRunner, or without Spring after BarrelP2p.start()",
+                            + " s. Take the lock in an ApplicationRunner, or without Spring after BarrelP2p.start()",
                     e);
         }
     }
