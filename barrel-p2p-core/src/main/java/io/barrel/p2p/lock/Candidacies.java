@@ -6,7 +6,6 @@ import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.lock.LockReply.Outcome;
-import io.barrel.p2p.lock.LockRequest.Kind;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Comparator;
@@ -34,9 +33,6 @@ final class Candidacies {
     /** How long a name that this node does not ask for is kept after its lock has ended. */
     private static final long STANDBY_MILLIS = 10_000;
 
-    /** How long this node waits for the coordinator to lead a new name before it campaigns itself. */
-    private static final long OPENING_MILLIS = 1_000;
-
     /** Before the candidates of e3651f1, which have priority 0. */
     private static final CandidacyOptions OPTIONS =
             CandidacyOptions.builder().priority(1).build();
@@ -49,8 +45,8 @@ final class Candidacies {
 
     private final Coordinator coordinator;
 
-    /** The names for which this node has asked the coordinator and does not campaign yet, and until when it waits. */
-    private final Map<String, Long> opening = new LinkedHashMap<>();
+    /** The names that this node has asked the coordinator to lead, and for which it does not campaign yet. */
+    private final Map<String, Opening> opening = new LinkedHashMap<>();
 
     private static final class Entered {
         /** Null while the name is opening. */
@@ -81,9 +77,11 @@ final class Candidacies {
         if (!makeRoom(name, isInUse)) {
             return false;
         }
-        NodeId opener = coordinator.node();
-        if (!has(name) && opener != null && candidates(name).isEmpty()) {
-            askToOpen(name, opener);
+        if (!has(name) && coordinator.node() != null && candidates(name).isEmpty()) {
+            coordinator.enter();
+            names.put(name, new Entered());
+            opening.put(name, new Opening(context, name));
+            proceed();
         } else if (!opening.containsKey(name)) {
             enter(name);
         }
@@ -104,45 +102,37 @@ final class Candidacies {
         return spare.isPresent();
     }
 
-    private void askToOpen(String name, NodeId opener) {
-        coordinator.enter();
-        names.put(name, new Entered());
-        opening.put(name, context.now() + OPENING_MILLIS);
-        context.send(opener, LockRequest.about(Kind.OPEN, name, context.scope()), reply -> {
-            if (reply.outcome() != Outcome.DONE) {
-                opening.replace(name, Long.MIN_VALUE);
-            }
-            proceed();
-        });
-    }
-
-    /** Campaigns for the names that have been opened, or for which the coordinator is no longer waited for. */
+    /** Campaigns for the names that have a leader now, or that the coordinator does not open. */
     void proceed() {
-        for (Map.Entry<String, Long> of : List.copyOf(opening.entrySet())) {
-            if (context.now() >= of.getValue() || leader(of.getKey()) != null) {
+        for (Map.Entry<String, Opening> of : List.copyOf(opening.entrySet())) {
+            if (leader(of.getKey()) != null || !of.getValue().proceed(coordinator.node())) {
                 enterIfPossible(of.getKey());
             }
         }
     }
 
     /**
-     * As the coordinator, leads a name without candidates at once. Returns whether it does, or has taken part before.
+     * As the coordinator, leads a name without candidates at once. {@link Outcome#REFUSED} leaves the name to an ordinary
+     * election.
      *
      * @param sender the scope of the node that asks
      */
-    boolean open(String name, Scope sender, Predicate<String> isInUse) {
-        if (has(name) && !opening.containsKey(name)) {
-            return true;
+    Outcome open(String name, Scope sender, Predicate<String> isInUse) {
+        if (leader(name) != null || (has(name) && !opening.containsKey(name))) {
+            return Outcome.DONE;
         }
-        boolean opens = coordinator.mayOpenFor(sender)
-                && candidates(name).isEmpty()
-                && makeRoom(name, isInUse)
-                && enterIfPossible(name);
-        if (opens) {
-            context.elections().unopposed(LockNames.election(name));
-            used(name);
+        if (!coordinator.serves(sender) || !candidates(name).isEmpty()) {
+            return Outcome.REFUSED;
         }
-        return opens;
+        if (!coordinator.isSettledHere()) {
+            return Outcome.RETRY;
+        }
+        if (!makeRoom(name, isInUse) || !enterIfPossible(name)) {
+            return Outcome.REFUSED;
+        }
+        context.elections().unopposed(LockNames.election(name));
+        used(name);
+        return Outcome.DONE;
     }
 
     /** Keeps a name, if this node takes part, because a request has come. */

@@ -65,17 +65,20 @@ final class Coordinator {
         leader = now;
     }
 
-    /**
-     * Whether this node may lead a new name at once, for a node with that scope. It does not for another application without
-     * a scope: that would look like a conflict of names.
-     */
-    boolean mayOpenFor(Scope sender) {
+    /** Whether this node is the coordinator, and has had the time to hear of what others did last. */
+    boolean isSettledHere() {
         review();
-        Scope own = context.scope();
         return candidacy != null
                 && candidacy.leadership().filter(Leadership::isHeld).isPresent()
-                && context.now() >= stableFrom
-                && own.name().equals(sender.name())
-                && (own.name().isPresent() || !own.isOtherApplication(sender));
+                && context.now() >= stableFrom;
+    }
+
+    /**
+     * Whether this node leads names for a node with that scope. It does not for another application without a scope: that
+     * would look like a conflict of names.
+     */
+    boolean serves(Scope sender) {
+        Scope own = context.scope();
+        return own.name().equals(sender.name()) && (own.name().isPresent() || !own.isOtherApplication(sender));
     }
 }

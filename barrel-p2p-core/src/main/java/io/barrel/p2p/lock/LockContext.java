@@ -6,6 +6,7 @@ import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** All that a {@link LockMachine} knows of its node and does there. On the loop; callbacks come later, on the loop too. */
@@ -29,6 +30,9 @@ interface LockContext {
 
     /** Whether a member is alive or only suspected. */
     boolean isPresent(NodeId node);
+
+    /** The peers in the active view. */
+    List<NodeId> neighbours();
 
     LeaderElectionClient elections();
 

@@ -100,10 +100,8 @@ final class LockMachine {
             case READ -> reply.accept(LockReply.of(Outcome.DONE, table.timed(request.name(), request.scope())));
             case TAKE_OVER -> reply.accept(LockReply.of(Outcome.DONE, requests.takenOver(from, request)));
             case OPEN ->
-                reply.accept(LockReply.of(
-                        candidacies.open(request.name(), request.scope(), requests.names()::contains)
-                                ? Outcome.DONE
-                                : Outcome.REFUSED));
+                reply.accept(
+                        LockReply.of(candidacies.open(request.name(), request.scope(), requests.names()::contains)));
             case CONFLICT -> {
                 conflicts.report(request.name(), request.scope());
                 reply.accept(LockReply.of(Outcome.DONE));

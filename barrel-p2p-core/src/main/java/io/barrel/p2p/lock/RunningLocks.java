@@ -151,7 +151,7 @@ final class RunningLocks implements LockContext {
     /** Completes when a neighbour has stored an entry, or none can. Those of e3651f1 get it by the broadcast only. */
     @SuppressWarnings("FutureReturnValueIgnored") // the stages do not fail
     private CompletableFuture<Void> copy(ByteBuffer entry) {
-        List<NodeId> to = services.neighbours().get().stream().limit(COPIES).toList();
+        List<NodeId> to = neighbours().stream().limit(COPIES).toList();
         CompletableFuture<Void> copied = new CompletableFuture<>();
         AtomicInteger left = new AtomicInteger(to.size());
         for (NodeId neighbour : to) {
@@ -223,6 +223,11 @@ final class RunningLocks implements LockContext {
                 .member(member)
                 .filter(of -> of.status() == MemberStatus.ALIVE || of.status() == MemberStatus.SUSPECT)
                 .isPresent();
+    }
+
+    @Override
+    public List<NodeId> neighbours() {
+        return services.neighbours().get();
     }
 
     @Override

@@ -8,13 +8,16 @@ import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells when a new leader knows enough to decide. The replica may lack the last writes of its predecessor, so it asks all
- * candidates for their records: a holder is always one of them. On the loop.
+ * candidates for their records: a holder is always one of them. It asks its neighbours too: if one has crashed unnoticed, the
+ * claim of a competing candidate may not have got through. On the loop.
  */
 final class Takeovers {
 
@@ -35,11 +38,13 @@ final class Takeovers {
     private static final class Takeover {
         final Leadership leadership;
         final long begunAt;
+        final List<NodeId> neighbours;
         final Set<NodeId> asked = new HashSet<>();
         final Set<NodeId> answered = new HashSet<>();
         boolean complete;
 
-        Takeover(Leadership leadership, long begunAt) {
+        Takeover(Leadership leadership, long begunAt, List<NodeId> neighbours) {
+            this.neighbours = neighbours;
             this.leadership = leadership;
             this.begunAt = begunAt;
         }
@@ -60,7 +65,7 @@ final class Takeovers {
         }
         Takeover takeover = names.get(name);
         if (takeover == null || !takeover.leadership.equals(leadership)) {
-            takeover = new Takeover(leadership, context.now());
+            takeover = new Takeover(leadership, context.now(), context.neighbours());
             names.put(name, takeover);
         }
         takeover.complete = takeover.complete || proceed(name, takeover);
@@ -68,14 +73,12 @@ final class Takeovers {
     }
 
     private boolean proceed(String name, Takeover takeover) {
-        Set<NodeId> missing = new HashSet<>();
-        for (Participant candidate : candidacies.candidates(name)) {
-            NodeId node = candidate.node();
-            if (!takeover.answered.contains(node)) {
-                missing.add(node);
-                ask(name, takeover, node);
-            }
-        }
+        List<NodeId> missing = Stream.concat(
+                        candidacies.candidates(name).stream().map(Participant::node),
+                        takeover.neighbours.stream().filter(context::isPresent))
+                .filter(node -> !takeover.answered.contains(node))
+                .toList();
+        missing.forEach(node -> ask(name, takeover, node));
         return (missing.isEmpty() || context.now() - takeover.begunAt >= PATIENCE_MILLIS)
                 && !candidacies.wasLedByOther(name, PREDECESSOR_MILLIS);
     }

@@ -25,7 +25,12 @@ final class LockCluster implements AutoCloseable {
     private final Map<TestNode, P2pLockProvider> providers = new HashMap<>();
 
     LockCluster(int size) {
-        this(TestCluster.builder(size));
+        this(builder(size));
+    }
+
+    /** A builder with the same seed in each run, unless {@link ClusterBuilder#SEED_PROPERTY} is set. */
+    static ClusterBuilder builder(int size) {
+        return TestCluster.builder(size).seed(Long.getLong(ClusterBuilder.SEED_PROPERTY, 1));
     }
 
     LockCluster(ClusterBuilder builder) {

@@ -15,7 +15,6 @@ import io.barrel.p2p.lock.LockStatus;
 import io.barrel.p2p.lock.Locks;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.Scope;
-import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
 import java.time.Duration;
 import java.util.List;
@@ -235,7 +234,7 @@ class LockFailoverTests {
 
     /** A node of e3651f1 locks by leading. The third node does so here; as another application, it does not stand by. */
     private static LockCluster withNodeThatLocksByLeading() {
-        return new LockCluster(TestCluster.builder(3)
+        return new LockCluster(LockCluster.builder(3)
                 .configure((node, index) -> node.with(Scope.of(index < 2 ? "new" : "old", null))));
     }
 
@@ -279,7 +278,7 @@ class LockFailoverTests {
         List<Scope> scopes =
                 List.of(Scope.of("orders", null), Scope.of("billing", "billing"), Scope.of("orders", "orders"));
         try (LockCluster cluster =
-                new LockCluster(TestCluster.builder(2).configure((node, index) -> node.with(scopes.get(index))))) {
+                new LockCluster(LockCluster.builder(2).configure((node, index) -> node.with(scopes.get(index))))) {
             TestNode unscoped = cluster.node(0);
             cluster.take(unscoped, DAY, DAY).unlock();
             cluster.assertFree(cluster.node(1));
@@ -297,7 +296,7 @@ class LockFailoverTests {
     @Test
     void bothApplicationsReportANameThatTheyUseAtDifferentTimes() {
         List<String> applications = List.of("orders", "billing", "shipping");
-        try (LockCluster cluster = new LockCluster(TestCluster.builder(3)
+        try (LockCluster cluster = new LockCluster(LockCluster.builder(3)
                 .configure((node, index) -> node.with(Scope.of(applications.get(index), null))))) {
             cluster.take(cluster.node(0), LONG, ofSeconds(30)).unlock();
             cluster.advance(LONG);

@@ -10,7 +10,10 @@ import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A lock for each tenant or order, in virtual time. */
 class NewLockNamesTests {
@@ -31,35 +34,56 @@ class NewLockNamesTests {
         }
     }
 
-    @Test
-    void oneOfAllThatAskForANewNameAtOnceGetsItAlsoWhileTheCoordinatorChanges() {
-        try (LockCluster cluster = new LockCluster(4)) {
+    /** With 21 and 27, broadcasts after the crash take longer than a second. */
+    static LongStream seeds() {
+        return LongStream.concat(LongStream.of(21, 27), LongStream.range(0, Long.getLong("locks.seeds", 0)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void oneOfAllThatAskForANewNameAtOnceGetsItAlsoWhileTheCoordinatorChanges(long seed) {
+        try (LockCluster cluster = new LockCluster(TestCluster.builder(4).seed(seed))) {
             TestNode coordinator = cluster.decider(0);
             List<TestNode> others = cluster.nodes.nodes().subList(1, 4);
 
             for (int order = 0; order < 12; order++) {
                 String name = "order-" + order;
-                List<Lease> leases = others.stream()
-                        .map(node -> InternalApi.locks(node.p2p()).acquire(name, LONG, Duration.ZERO, null))
-                        .toList();
                 if (order == 4) {
                     cluster.nodes.crash(coordinator);
                 }
-                cluster.nodes.advanceUntil(
-                        () -> leases.stream().allMatch(lease -> lease.granted().isDone()), Duration.ofMinutes(1));
-
-                assertThat(leases)
-                        .as(name)
-                        .extracting(lease -> lease.granted().join())
-                        .containsExactlyInAnyOrder(Lease.Result.DONE, Lease.Result.REFUSED, Lease.Result.REFUSED);
+                assertOneGetsIt(cluster, others, name);
             }
         }
     }
 
     @Test
+    void oneOfAllThatAskForTheFirstNameGetsItJustAfterAnotherNodeHasCrashed() {
+        for (int seed = 0; seed < 12; seed++) {
+            try (LockCluster cluster = new LockCluster(TestCluster.builder(4).seed(seed))) {
+                cluster.nodes.crash(cluster.node(0));
+
+                assertOneGetsIt(cluster, cluster.nodes.nodes().subList(1, 4), "seed-" + seed);
+            }
+        }
+    }
+
+    private static void assertOneGetsIt(LockCluster cluster, List<TestNode> three, String name) {
+        List<Lease> leases = three.stream()
+                .map(node -> InternalApi.locks(node.p2p()).acquire(name, LONG, Duration.ZERO, null))
+                .toList();
+        cluster.nodes.advanceUntil(
+                () -> leases.stream().allMatch(lease -> lease.granted().isDone()), Duration.ofMinutes(1));
+
+        assertThat(leases)
+                .as(name)
+                .extracting(lease -> lease.granted().join())
+                .containsExactlyInAnyOrder(Lease.Result.DONE, Lease.Result.REFUSED, Lease.Result.REFUSED);
+    }
+
+    @Test
     void applicationsWithDifferentNamesOfLocksHaveNoConflict() {
         try (LockCluster cluster = new LockCluster(
-                TestCluster.builder(2).configure((node, index) -> node.with(Scope.of("application-" + index, null))))) {
+                LockCluster.builder(2).configure((node, index) -> node.with(Scope.of("application-" + index, null))))) {
             cluster.decider(0);
 
             assertThat(cluster.lock(cluster.node(1), "other", LONG, Duration.ZERO))
