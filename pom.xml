@@ -42,8 +42,10 @@
         <jdk25.home>${env.JDK25_HOME}</jdk25.home>
 
         <spring-boot.version>4.1.2</spring-boot.version>
-        <netty-quic.version>0.0.75.Final</netty-quic.version>
+        <netty-incubator-quic.version>0.0.75.Final</netty-incubator-quic.version>
         <bouncycastle.version>1.87</bouncycastle.version>
+        <!-- Of the compiler, and of the runtime that is relocated into the core. -->
+        <protobuf.version>4.36.2</protobuf.version>
         <hash4j.version>0.31.0</hash4j.version>
         <!-- Of Spring Cloud 2025.1.4. Not its bill of materials, which manages Bouncy Castle too. -->
         <spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
@@ -62,9 +64,6 @@
         <tests.forks>1</tests.forks>
         <!-- More options of the JVM that runs the tests. -->
         <tests.options/>
-        <!-- Older than the protobuf-java that Spring Boot 4.1.2 manages, on purpose: generated code refuses a runtime
-             older than its compiler, and an application on Spring Boot 4.1.0 gets protobuf-java 4.34.2. -->
-        <protoc.version>4.34.2</protoc.version>
 
         <!-- 2.42.0 is the last release that runs on JDK 17. -->
         <error-prone.version>2.42.0</error-prone.version>
@@ -106,40 +105,77 @@
                 <artifactId>barrel-p2p-spring-boot-starter</artifactId>
                 <version>${project.version}</version>
             </dependency>
+            <!-- Without their dependencies, which are of Netty 4.1: its netty-codec has the same classes as netty-codec-base. -->
             <dependency>
                 <groupId>io.netty.incubator</groupId>
                 <artifactId>netty-incubator-codec-classes-quic</artifactId>
-                <version>${netty-quic.version}</version>
+                <version>${netty-incubator-quic.version}</version>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.netty.incubator</groupId>
                 <artifactId>netty-incubator-codec-native-quic</artifactId>
-                <version>${netty-quic.version}</version>
+                <version>${netty-incubator-quic.version}</version>
                 <classifier>linux-x86_64</classifier>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.netty.incubator</groupId>
                 <artifactId>netty-incubator-codec-native-quic</artifactId>
-                <version>${netty-quic.version}</version>
+                <version>${netty-incubator-quic.version}</version>
                 <classifier>linux-aarch_64</classifier>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.netty.incubator</groupId>
                 <artifactId>netty-incubator-codec-native-quic</artifactId>
-                <version>${netty-quic.version}</version>
+                <version>${netty-incubator-quic.version}</version>
                 <classifier>osx-x86_64</classifier>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.netty.incubator</groupId>
                 <artifactId>netty-incubator-codec-native-quic</artifactId>
-                <version>${netty-quic.version}</version>
+                <version>${netty-incubator-quic.version}</version>
                 <classifier>osx-aarch_64</classifier>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>io.netty.incubator</groupId>
                 <artifactId>netty-incubator-codec-native-quic</artifactId>
-                <version>${netty-quic.version}</version>
+                <version>${netty-incubator-quic.version}</version>
                 <classifier>windows-x86_64</classifier>
+                <exclusions>
+                    <exclusion>
+                        <groupId>*</groupId>
+                        <artifactId>*</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>org.bouncycastle</groupId>
@@ -265,6 +301,15 @@
                     <groupId>io.github.ascopes</groupId>
                     <artifactId>protobuf-maven-plugin</artifactId>
                     <version>5.1.11</version>
+                </plugin>
+                <plugin>
+                    <artifactId>maven-antrun-plugin</artifactId>
+                    <version>3.2.0</version>
+                </plugin>
+                <plugin>
+                    <groupId>org.codehaus.mojo</groupId>
+                    <artifactId>build-helper-maven-plugin</artifactId>
+                    <version>3.6.2</version>
                 </plugin>
                 <plugin>
                     <groupId>org.codehaus.mojo</groupId>
@@ -492,6 +537,13 @@
             <plugin>
                 <artifactId>maven-enforcer-plugin</artifactId>
                 <version>3.6.3</version>
+                <dependencies>
+                    <dependency>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>extra-enforcer-rules</artifactId>
+                        <version>1.12.1</version>
+                    </dependency>
+                </dependencies>
                 <executions>
                     <execution>
                         <id>enforce</id>
@@ -509,6 +561,13 @@
                                 </requireJavaVersion>
                                 <dependencyConvergence/>
                                 <banDuplicatePomDependencyVersions/>
+                                <banDuplicateClasses>
+                                    <scopes>
+                                        <scope>compile</scope>
+                                        <scope>runtime</scope>
+                                    </scopes>
+                                    <findAllDuplicates>true</findAllDuplicates>
+                                </banDuplicateClasses>
                             </rules>
                         </configuration>
                     </execution>

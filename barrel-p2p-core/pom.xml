@@ -17,6 +17,8 @@
         <automatic.module.name>io.barrel.p2p</automatic.module.name>
         <!-- The java command that runs the unit tests; that of the build if empty. CI gives that of a newer JDK for the short ones. -->
         <core.jvm/>
+        <protobuf.package>io.barrel.p2p.shaded.protobuf</protobuf.package>
+        <protobuf.relocated>${project.build.directory}/protobuf-java-${protobuf.version}-relocated.jar</protobuf.relocated>
     </properties>
 
     <dependencies>
@@ -116,9 +118,12 @@
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcpkix-jdk18on</artifactId>
         </dependency>
+        <!-- Relocated into this jar, see below. Not passed on, but listed in the bill of materials; the tests run released nodes with it. -->
         <dependency>
             <groupId>com.google.protobuf</groupId>
             <artifactId>protobuf-java</artifactId>
+            <version>${protobuf.version}</version>
+            <scope>provided</scope>
         </dependency>
         <dependency>
             <groupId>com.dynatrace.hash4j</groupId>
@@ -202,12 +207,48 @@
                             <goal>generate</goal>
                         </goals>
                         <configuration>
-                            <protoc>${protoc.version}</protoc>
+                            <protoc>${protobuf.version}</protoc>
                             <sourceDirectories>
                                 <sourceDirectory>src/main/proto</sourceDirectory>
                             </sourceDirectories>
                             <!-- Otherwise they would land in the root of the jar. -->
                             <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+            <!-- Before the compiler, not at packaging: the tests and the other modules see the classes that are published. -->
+            <plugin>
+                <artifactId>maven-antrun-plugin</artifactId>
+                <dependencies>
+                    <dependency>
+                        <groupId>com.eed3si9n.jarjar</groupId>
+                        <artifactId>jarjar</artifactId>
+                        <version>1.18.1</version>
+                    </dependency>
+                </dependencies>
+                <executions>
+                    <execution>
+                        <id>relocate-protobuf</id>
+                        <phase>process-sources</phase>
+                        <goals>
+                            <goal>run</goal>
+                        </goals>
+                        <configuration>
+                            <target>
+                                <echo file="${project.build.directory}/jarjar.rules" message="rule com.google.protobuf.** ${protobuf.package}.@1"/>
+                                <java classname="com.eed3si9n.jarjar.Main" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
+                                    <arg value="process"/>
+                                    <arg file="${project.build.directory}/jarjar.rules"/>
+                                    <arg file="${com.google.protobuf:protobuf-java:jar}"/>
+                                    <arg file="${protobuf.relocated}"/>
+                                </java>
+                                <unzip src="${protobuf.relocated}" dest="${project.build.outputDirectory}">
+                                    <patternset includes="**/protobuf/*.class"/>
+                                </unzip>
+                                <replace dir="${project.build.directory}/generated-sources/protobuf" encoding="UTF-8"
+                                         token="com.google.protobuf" value="${protobuf.package}"/>
+                            </target>
                         </configuration>
                     </execution>
                 </executions>

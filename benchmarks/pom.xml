@@ -49,10 +49,6 @@
             <groupId>org.openjdk.jmh</groupId>
             <artifactId>jmh-core</artifactId>
         </dependency>
-        <dependency>
-            <groupId>com.google.protobuf</groupId>
-            <artifactId>protobuf-java</artifactId>
-        </dependency>
         <!-- What the raw QUIC program is made of; the native libraries come with the core. -->
         <dependency>
             <groupId>io.netty</groupId>

@@ -72,6 +72,22 @@
 
     <profiles>
         <profile>
+            <!-- The projects that need other versions of libraries, other runtimes and Gradle, in place of those that CI runs. -->
+            <id>pre-release</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-invoker-plugin</artifactId>
+                        <configuration>
+                            <pomIncludes>
+                                <pomInclude>pre-release/*/pom.xml</pomInclude>
+                            </pomIncludes>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
             <!-- Runs every project a second time, on JDK 25. -->
             <id>matrix</id>
             <build>

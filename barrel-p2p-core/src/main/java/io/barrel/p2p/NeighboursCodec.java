@@ -1,6 +1,6 @@
 package io.barrel.p2p;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;

@@ -9,7 +9,9 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -21,11 +23,23 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** The floors of the house (docs/decisions.md): a room uses only rooms on lower floors, and no two rooms need each other. */
-@AnalyzeClasses(packages = "io.barrel.p2p", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(
+        packages = "io.barrel.p2p",
+        importOptions = {DoNotIncludeTests.class, ArchitectureTests.DoNotIncludeShaded.class})
 class ArchitectureTests {
 
     private static final String HOUSE = "io.barrel.p2p";
     private static final String FACADE = "";
+    private static final String SHADED = HOUSE + ".shaded";
+
+    /** Relocated libraries are not ours to judge. */
+    static final class DoNotIncludeShaded implements ImportOption {
+
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains(SHADED.replace('.', '/'));
+        }
+    }
 
     /**
      * From the lowest to the highest. A class uses its own package and those on lower floors, and no others. What has to do with networks
@@ -59,6 +73,7 @@ class ArchitectureTests {
                     for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
                         JavaClass used = dependency.getTargetClass().getBaseComponentType();
                         if (used.getPackageName().startsWith(HOUSE)
+                                && !used.getPackageName().startsWith(SHADED)
                                 && !room(used).equals(room)
                                 && floor(room(used)) >= floor(room)) {
                             events.add(SimpleConditionEvent.violated(user, dependency.getDescription()));
@@ -92,7 +107,14 @@ class ArchitectureTests {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..")
-            .because("moving to the graduated QUIC codec must stay an import swap");
+            .because("barrel-p2p-netty-quic compiles that package alone for the other QUIC codec");
+
+    @ArchTest
+    static final ArchRule protocolBuffersAreTheRelocatedOnes = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("com.google.protobuf..")
+            .because("the application may have another version, or none");
 
     @ArchTest
     static final ArchRule coreKnowsNoSpring = noClasses()

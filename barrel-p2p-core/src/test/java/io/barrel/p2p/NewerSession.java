@@ -1,8 +1,5 @@
 package io.barrel.p2p;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
 import io.barrel.p2p.security.AuthenticatedPeer;
 import io.barrel.p2p.security.Authenticator;
 import io.barrel.p2p.security.Handshake;
@@ -10,6 +7,9 @@ import io.barrel.p2p.security.HandshakeOutput;
 import io.barrel.p2p.security.HandshakeParameters;
 import io.barrel.p2p.security.HandshakeReport;
 import io.barrel.p2p.security.PinChange;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.UnknownFieldSet;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.proto.SessionProto;
 import java.nio.ByteBuffer;

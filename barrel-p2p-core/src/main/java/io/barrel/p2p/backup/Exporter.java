@@ -1,10 +1,10 @@
 package io.barrel.p2p.backup;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.backup.BackupException.Reason;
 import io.barrel.p2p.replica.EntryFormat;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.SnapshotCommand;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreFiles;
 import io.barrel.p2p.text.JsonLine;
 import java.io.IOException;

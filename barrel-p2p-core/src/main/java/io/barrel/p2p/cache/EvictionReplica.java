@@ -1,6 +1,5 @@
 package io.barrel.p2p.cache;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Answer;
@@ -16,6 +15,7 @@ import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

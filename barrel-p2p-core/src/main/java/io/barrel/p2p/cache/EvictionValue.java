@@ -1,8 +1,8 @@
 package io.barrel.p2p.cache;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.scope.ScopeCodec;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.barrel.p2p.claim;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Answer;
@@ -15,6 +14,7 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.barrel.p2p.gossip;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.gossip.GossipMessage.Announcement;
 import io.barrel.p2p.gossip.GossipMessage.Graft;
 import io.barrel.p2p.gossip.GossipMessage.IHave;
 import io.barrel.p2p.gossip.GossipMessage.Prune;
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.Headers;
 import io.barrel.p2p.wire.Limits;

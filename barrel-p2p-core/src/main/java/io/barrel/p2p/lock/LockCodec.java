@@ -1,13 +1,13 @@
 package io.barrel.p2p.lock;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Parser;
 import io.barrel.p2p.lock.LockRecord.Run;
 import io.barrel.p2p.lock.LockReply.Outcome;
 import io.barrel.p2p.lock.LockReply.Timed;
 import io.barrel.p2p.lock.LockRequest.Kind;
 import io.barrel.p2p.scope.ScopeCodec;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.Parser;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;

@@ -1,6 +1,5 @@
 package io.barrel.p2p.lock;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.lock.Lease.Result;
 import io.barrel.p2p.map.LockMap;
 import io.barrel.p2p.messaging.Handlers;
@@ -8,6 +7,7 @@ import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

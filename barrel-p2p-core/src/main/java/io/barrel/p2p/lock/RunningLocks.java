@@ -1,6 +1,5 @@
 package io.barrel.p2p.lock;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.leader.LeaderElectionClient;
 import io.barrel.p2p.lock.LockReply.Outcome;
@@ -11,6 +10,7 @@ import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;

@@ -1,9 +1,9 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

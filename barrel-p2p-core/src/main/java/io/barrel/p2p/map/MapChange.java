@@ -1,7 +1,7 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

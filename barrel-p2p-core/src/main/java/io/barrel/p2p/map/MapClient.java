@@ -1,9 +1,9 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.map.MapKeys.SerializedKey;
 import io.barrel.p2p.replica.PendingWrites;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.text.Redaction;
 import java.time.Duration;
 import java.util.ArrayList;

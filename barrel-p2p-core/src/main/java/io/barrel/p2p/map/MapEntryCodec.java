@@ -1,7 +1,7 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.CodedInputStream;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.MapProto;
 import java.io.IOException;

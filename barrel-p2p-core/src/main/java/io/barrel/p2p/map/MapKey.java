@@ -1,6 +1,6 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 
 /**
  * A key of a map. The empty key stands for all of them: its removal removes what is older.

@@ -1,7 +1,7 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.Map;
 import java.util.Set;
 

@@ -1,12 +1,12 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Lives;
 import io.barrel.p2p.replica.LwwMap;
 import io.barrel.p2p.replica.LwwRules;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.HashMap;
 import java.util.Map;

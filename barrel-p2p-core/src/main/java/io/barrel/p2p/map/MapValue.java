@@ -1,6 +1,6 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 
 /**
  * The value of a key. Times are in milliseconds since 1970.

@@ -1,6 +1,5 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.event.Subscription;
@@ -8,6 +7,7 @@ import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.PartPort;
 import io.barrel.p2p.replica.PendingWrites;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
 import java.util.List;

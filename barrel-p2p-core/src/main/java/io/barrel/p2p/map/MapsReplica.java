@@ -1,6 +1,5 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Agenda;
@@ -22,6 +21,7 @@ import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;

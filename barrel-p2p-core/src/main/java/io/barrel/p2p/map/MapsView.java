@@ -1,8 +1,8 @@
 package io.barrel.p2p.map;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.PendingWrites;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

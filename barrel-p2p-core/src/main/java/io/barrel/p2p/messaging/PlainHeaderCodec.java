@@ -1,9 +1,9 @@
 package io.barrel.p2p.messaging;
 
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.WireFormat;
+import io.barrel.p2p.shaded.protobuf.CodedInputStream;
+import io.barrel.p2p.shaded.protobuf.CodedOutputStream;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.WireFormat;
 import io.barrel.p2p.wire.proto.MessagingProto.MessageHeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,5 @@
 package io.barrel.p2p.node;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.ClockNews;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
@@ -12,6 +11,7 @@ import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.Route;

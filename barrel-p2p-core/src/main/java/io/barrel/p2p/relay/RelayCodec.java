@@ -1,7 +1,7 @@
 package io.barrel.p2p.relay;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.Headers;
 import io.barrel.p2p.wire.MalformedInputException;

@@ -1,6 +1,5 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.replica.ReplicaMessage.Compare;
@@ -13,6 +12,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Held;
 import io.barrel.p2p.replica.ReplicaMessage.Leaf;
 import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

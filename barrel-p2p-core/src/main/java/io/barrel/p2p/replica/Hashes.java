@@ -2,7 +2,7 @@ package io.barrel.p2p.replica;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 
 /**
  * The hashes that two replicas compare: XXH3, 64 bits, seed 0. Fast and evenly distributed, not cryptographic: a peer

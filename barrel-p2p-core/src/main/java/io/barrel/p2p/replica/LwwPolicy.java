@@ -1,8 +1,8 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.ClockSkewException;
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;

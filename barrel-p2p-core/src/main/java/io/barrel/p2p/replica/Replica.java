@@ -1,7 +1,7 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

@@ -1,7 +1,5 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.replica.ReplicaMessage.Compare;
@@ -17,6 +15,8 @@ import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
 import io.barrel.p2p.replica.ReplicaMessage.Receipt;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ReplicaProto;

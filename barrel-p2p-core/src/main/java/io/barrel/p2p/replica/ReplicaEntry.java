@@ -1,7 +1,7 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.UnsafeByteOperations;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.barrel.p2p.revocation;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.revocation.Revocation.Effect;
 import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.security.Revoked;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.barrel.p2p.revocation;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.Bounds;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.revocation;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,5 @@
 package io.barrel.p2p.revocation;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.replica.Answer;
@@ -12,6 +11,7 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.revocation;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;

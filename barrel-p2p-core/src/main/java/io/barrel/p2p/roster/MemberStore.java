@@ -1,6 +1,5 @@
 package io.barrel.p2p.roster;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.clock.TimeText;
 import io.barrel.p2p.error.UnhandledCaseException;
@@ -10,6 +9,7 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

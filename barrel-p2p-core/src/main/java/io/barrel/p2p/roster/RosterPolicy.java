@@ -1,9 +1,9 @@
 package io.barrel.p2p.roster;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

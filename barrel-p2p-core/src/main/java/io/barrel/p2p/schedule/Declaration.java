@@ -1,6 +1,6 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

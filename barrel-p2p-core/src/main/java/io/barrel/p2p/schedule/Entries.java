@@ -1,8 +1,8 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.scope.ScopeCodec;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ScheduleProto.ReminderValue;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimView;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.GroupView;
@@ -9,6 +8,7 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.scope.NodeNames;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.scope.ScopeCodec;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
 import java.util.List;

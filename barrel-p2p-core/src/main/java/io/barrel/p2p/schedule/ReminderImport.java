@@ -1,11 +1,11 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.ImportCommand;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.Replica;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.Objects;
 import java.util.function.Consumer;
 

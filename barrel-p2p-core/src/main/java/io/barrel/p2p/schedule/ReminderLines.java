@@ -1,9 +1,9 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.EntryFormat;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.VersionText;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.text.JsonLine;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.WireFormat;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.CodedInputStream;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.WireFormat;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.proto.ScheduleProto.MissedTicks;

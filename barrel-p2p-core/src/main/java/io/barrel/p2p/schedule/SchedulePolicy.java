@@ -1,11 +1,11 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.ClockSkewException;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.DurableRules;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Optional;

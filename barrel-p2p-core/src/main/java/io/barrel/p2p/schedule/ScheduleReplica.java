@@ -1,6 +1,5 @@
 package io.barrel.p2p.schedule;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.ClaimView;
 import io.barrel.p2p.claim.SeatNotice;
@@ -24,6 +23,7 @@ import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.scope;
 
 import com.dynatrace.hash4j.hashing.Hashing;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ScopeProto.ScopeValue;
 import java.nio.charset.StandardCharsets;

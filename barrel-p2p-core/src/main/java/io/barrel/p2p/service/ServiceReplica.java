@@ -1,6 +1,5 @@
 package io.barrel.p2p.service;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
@@ -16,6 +15,7 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.barrel.p2p.store;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.loop.Request;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;

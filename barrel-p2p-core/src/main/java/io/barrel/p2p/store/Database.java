@@ -2,10 +2,10 @@ package io.barrel.p2p.store;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;

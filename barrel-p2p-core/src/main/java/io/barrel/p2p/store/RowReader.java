@@ -1,7 +1,7 @@
 package io.barrel.p2p.store;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.store;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.wire;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.proto.SessionProto;
 import java.util.List;
 import java.util.Map;

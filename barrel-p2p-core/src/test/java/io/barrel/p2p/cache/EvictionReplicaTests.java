@@ -2,7 +2,6 @@ package io.barrel.p2p.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.OwnedEntry;
@@ -15,6 +14,7 @@ import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

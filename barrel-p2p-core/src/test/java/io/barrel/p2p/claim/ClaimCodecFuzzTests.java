@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.fuzz.Hostile;
 import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 
 class ClaimCodecFuzzTests {
 

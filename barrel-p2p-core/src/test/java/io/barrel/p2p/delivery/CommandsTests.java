@@ -2,7 +2,6 @@ package io.barrel.p2p.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.claim.ClaimCommand;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.HeldExecutor;
@@ -14,6 +13,7 @@ import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.service.ServiceCommand;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.transport.ManualLoop;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;

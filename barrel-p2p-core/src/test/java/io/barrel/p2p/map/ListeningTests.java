@@ -2,12 +2,12 @@ package io.barrel.p2p.map;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.PartPort;
 import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

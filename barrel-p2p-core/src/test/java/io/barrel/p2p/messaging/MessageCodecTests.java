@@ -3,8 +3,8 @@ package io.barrel.p2p.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.Limits;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.MessagingProto.MessageHeader;

@@ -3,7 +3,7 @@ package io.barrel.p2p.messaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.proto.MessagingProto.MessageHeader;
 import java.util.Optional;
 

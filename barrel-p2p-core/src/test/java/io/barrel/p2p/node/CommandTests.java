@@ -2,12 +2,12 @@ package io.barrel.p2p.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.service.ServiceCommand;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.barrel.p2p.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.replica.MapPart;
@@ -10,6 +9,7 @@ import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceReplica;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.List;

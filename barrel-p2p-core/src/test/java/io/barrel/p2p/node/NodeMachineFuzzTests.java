@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
 import io.barrel.p2p.gossip.GossipFrame;
@@ -34,6 +33,7 @@ import io.barrel.p2p.roster.RosterBroadcast;
 import io.barrel.p2p.roster.RosterCodec;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceReplica;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.Frame;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;

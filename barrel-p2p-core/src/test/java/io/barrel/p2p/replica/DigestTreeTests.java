@@ -4,7 +4,7 @@ import static io.barrel.p2p.replica.Net.bytes;
 import static io.barrel.p2p.replica.Net.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.replica.ReplicaMessage.Compare;
@@ -14,6 +13,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Leaf;
 import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,8 +3,8 @@ package io.barrel.p2p.replica;
 import static io.barrel.p2p.replica.Net.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.Net.Node;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,7 +6,6 @@ import static io.barrel.p2p.replica.Net.entry;
 import static io.barrel.p2p.replica.Net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaInput.NeighborUp;
 import io.barrel.p2p.replica.ReplicaInput.Received;
 import io.barrel.p2p.replica.ReplicaMessage.Branch;
@@ -22,6 +21,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
 import io.barrel.p2p.replica.ReplicaOutput.SendTo;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

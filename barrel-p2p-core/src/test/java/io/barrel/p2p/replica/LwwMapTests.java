@@ -6,13 +6,13 @@ import static io.barrel.p2p.replica.Net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Net.Node;
 import io.barrel.p2p.replica.ReplicaInput.Delta;
 import io.barrel.p2p.replica.ReplicaOutput.Broadcast;
 import io.barrel.p2p.replica.ReplicaOutput.Changed;
 import io.barrel.p2p.replica.ReplicaOutput.Refused;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.replica;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.memory.Budget;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;

@@ -6,7 +6,6 @@ import static io.barrel.p2p.replica.Net.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaMessage.Branch;
 import io.barrel.p2p.replica.ReplicaMessage.Compare;
 import io.barrel.p2p.replica.ReplicaMessage.Declined;
@@ -19,6 +18,7 @@ import io.barrel.p2p.replica.ReplicaMessage.Leaf;
 import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.proto.ReplicaProto;
 import java.io.IOException;

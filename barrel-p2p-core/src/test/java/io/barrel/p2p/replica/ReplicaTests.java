@@ -8,7 +8,6 @@ import static io.barrel.p2p.replica.Net.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.Net.Node;
 import io.barrel.p2p.replica.ReplicaInput.Delta;
 import io.barrel.p2p.replica.ReplicaInput.NeighborUp;
@@ -21,6 +20,7 @@ import io.barrel.p2p.replica.ReplicaOutput.Changed;
 import io.barrel.p2p.replica.ReplicaOutput.Refused;
 import io.barrel.p2p.replica.ReplicaOutput.Schedule;
 import io.barrel.p2p.replica.ReplicaOutput.SendTo;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

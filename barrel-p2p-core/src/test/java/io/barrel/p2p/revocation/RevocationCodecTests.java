@@ -10,9 +10,9 @@ import static io.barrel.p2p.revocation.Signers.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.security.NodeIdentity;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.proto.RevocationProto.RevocationValue;

@@ -5,12 +5,12 @@ import static io.barrel.p2p.roster.RosterNet.node;
 import static io.barrel.p2p.roster.RosterNet.stamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.roster.RosterNet.Node;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashMap;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.fuzz.FuzzedRandom;
@@ -18,6 +17,7 @@ import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.roster.RosterNet.Node;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.List;

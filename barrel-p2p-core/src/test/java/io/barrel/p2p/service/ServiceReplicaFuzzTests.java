@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.fuzz.FuzzedRandom;
@@ -21,6 +20,7 @@ import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.Standing;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

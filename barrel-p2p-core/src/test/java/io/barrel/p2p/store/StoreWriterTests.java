@@ -6,13 +6,13 @@ import static io.barrel.p2p.store.Entries.keep;
 import static io.barrel.p2p.store.Entries.remove;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.HeldExecutor;
 import io.barrel.p2p.loop.Requests;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.transport.ManualLoop;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

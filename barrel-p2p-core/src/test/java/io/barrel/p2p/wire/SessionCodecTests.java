@@ -3,7 +3,7 @@ package io.barrel.p2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.proto.SessionProto;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,12 +1,12 @@
 package io.barrel.p2p.flag;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.LwwPart;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,6 @@ import static io.barrel.p2p.test.NodeChoice.first;
 import static io.barrel.p2p.test.NodeChoice.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.clock.ClockNews;
 import io.barrel.p2p.clock.ClockNews.Subject;
 import io.barrel.p2p.event.MemberDown;
@@ -17,6 +16,7 @@ import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceInstance;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

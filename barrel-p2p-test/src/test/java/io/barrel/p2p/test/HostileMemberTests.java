@@ -3,7 +3,6 @@ package io.barrel.p2p.test;
 import static io.barrel.p2p.test.NodeChoice.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
@@ -19,6 +18,7 @@ import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.RosterBroadcast;
 import io.barrel.p2p.roster.RosterCodec;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.proto.RosterProto;

@@ -6,7 +6,6 @@ import static io.barrel.p2p.test.NodeChoice.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.MessageId;
@@ -15,6 +14,7 @@ import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -5,7 +5,6 @@ import static io.barrel.p2p.test.NodeChoice.node;
 import static io.barrel.p2p.test.NodeChoice.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.ServiceDown;
@@ -24,6 +23,7 @@ import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceInstance;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;

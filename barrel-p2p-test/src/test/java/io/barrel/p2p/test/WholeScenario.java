@@ -1,12 +1,12 @@
 package io.barrel.p2p.test;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.service.ServiceView;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test.memory;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.EntryStore;
 import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreException;

@@ -5,10 +5,10 @@ import static io.barrel.p2p.test.NodeChoice.node;
 import static io.barrel.p2p.test.NodeChoice.part;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.test.SimCluster;
 import io.barrel.p2p.test.SimProtocols;
 import io.barrel.p2p.test.SimProtocols.Kind;
