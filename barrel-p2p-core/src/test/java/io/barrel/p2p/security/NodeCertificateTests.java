@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Objects;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeCertificateTests {
 
@@ -43,6 +52,31 @@ class NodeCertificateTests {
         assertThat(certificate.x509().getNotAfter()).isEqualTo(NOW.plus(Duration.ofDays(10)));
         assertThat(certificate.fingerprint())
                 .isEqualTo(Fingerprint.of(certificate.x509().getEncoded()));
+    }
+
+    /** From 2050 on, a date has another encoding. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 36_500})
+    void contentIsThatOfTheBuilderWhichReleasesUsed(int days)
+            throws GeneralSecurityException, IOException, OperatorCreationException {
+        Duration validity = Duration.ofDays(days);
+        NodeCertificate certificate = NodeCertificate.generate(NodeId.of("orders@host-1"), NOW, validity, RANDOM);
+        X509Certificate x509 = certificate.x509();
+        X500Name name = new X500Name("CN=orders@host-1");
+
+        byte[] expected = new JcaX509v3CertificateBuilder(
+                        name,
+                        x509.getSerialNumber(),
+                        Date.from(NOW.minus(Duration.ofDays(1))),
+                        Date.from(NOW.plus(validity)),
+                        name,
+                        x509.getPublicKey())
+                .build(new JcaContentSignerBuilder("SHA256withECDSA").build(certificate.privateKey()))
+                .toASN1Structure()
+                .getTBSCertificate()
+                .getEncoded();
+
+        assertThat(x509.getTBSCertificate()).isEqualTo(expected);
     }
 
     @Test
