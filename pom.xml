@@ -19,6 +19,7 @@
 
     <modules>
         <module>barrel-p2p-core</module>
+        <module>barrel-p2p-netty-quic</module>
         <module>barrel-p2p-test</module>
         <module>browser-tests</module>
         <module>barrel-p2p-spring-boot-starter</module>
@@ -88,6 +89,11 @@
             <dependency>
                 <groupId>io.barrel.p2p</groupId>
                 <artifactId>barrel-p2p-core</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.barrel.p2p</groupId>
+                <artifactId>barrel-p2p-netty-quic</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -725,6 +731,13 @@
                 <tests.forks>2</tests.forks>
                 <!-- After `./mvnw test` the classes are there; a jar beside them would count as a change of all that use it. -->
                 <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+            </properties>
+        </profile>
+        <profile>
+            <!-- What CI leaves out: the long tests on the other QUIC codec, and src/it/pre-release. ./mvnw -Ppre-release verify -->
+            <id>pre-release</id>
+            <properties>
+                <skipTests>true</skipTests>
             </properties>
         </profile>
         <profile>

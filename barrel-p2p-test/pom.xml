@@ -38,6 +38,12 @@
             <optional>true</optional>
         </dependency>
 
+        <!-- The fault tests run on either QUIC codec. -->
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
+            <artifactId>barrel-p2p-netty-quic</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
@@ -93,4 +99,53 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The fault tests on each QUIC codec alone; in other builds their clusters mix the two. -->
+            <id>pre-release</id>
+            <properties>
+                <tests.forks>2</tests.forks>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>faults-on-incubator</id>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                                <configuration>
+                                    <skipTests>false</skipTests>
+                                    <systemPropertyVariables>
+                                        <faults.codec>incubator</faults.codec>
+                                    </systemPropertyVariables>
+                                    <reportNameSuffix>incubator</reportNameSuffix>
+                                    <summaryFile>${project.build.directory}/failsafe-reports/summary-incubator.xml</summaryFile>
+                                </configuration>
+                            </execution>
+                            <execution>
+                                <id>faults-on-netty</id>
+                                <goals>
+                                    <goal>integration-test</goal>
+                                    <goal>verify</goal>
+                                </goals>
+                                <configuration>
+                                    <skipTests>false</skipTests>
+                                    <systemPropertyVariables>
+                                        <faults.codec>netty</faults.codec>
+                                    </systemPropertyVariables>
+                                    <reportNameSuffix>netty</reportNameSuffix>
+                                    <summaryFile>${project.build.directory}/failsafe-reports/summary-netty.xml</summaryFile>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

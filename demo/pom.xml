@@ -15,6 +15,7 @@
          the warning that modules which only tests need are not here. -->
     <modules>
         <module>../barrel-p2p-core</module>
+        <module>../barrel-p2p-netty-quic</module>
         <module>../barrel-p2p-test</module>
         <module>../barrel-p2p-spring-boot-starter</module>
         <module>../sample-app</module>

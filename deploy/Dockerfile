@@ -1,5 +1,6 @@
 # An image of the sample application. Build it from the root of the repository, after `./mvnw -pl sample-app -am package -DskipTests`:
 #   docker build -f deploy/Dockerfile -t barrel-p2p-sample .
+# It runs on the maintained QUIC codec, without the archived one, which scanners do not report: see sample-app/pom.xml and SECURITY.md.
 ARG JAVA=25
 
 FROM eclipse-temurin:${JAVA}-jre AS layers

@@ -31,6 +31,10 @@
             <groupId>io.barrel.p2p</groupId>
             <artifactId>barrel-p2p-test</artifactId>
         </dependency>
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
+            <artifactId>barrel-p2p-netty-quic</artifactId>
+        </dependency>
     </dependencies>
 
     <build>

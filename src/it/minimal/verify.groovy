@@ -11,7 +11,7 @@ assert !log.contains('Tomcat') && !new File(basedir, 'target/data/store').exists
 
 // What would be published: the jars beside the one this project was built with, and the model it was built with.
 def root = basedir.toPath().resolve('../../../..')
-for (module in ['barrel-p2p-core', 'barrel-p2p-spring-boot-starter', 'barrel-p2p-test']) {
+for (module in ['barrel-p2p-core', 'barrel-p2p-netty-quic', 'barrel-p2p-spring-boot-starter', 'barrel-p2p-test']) {
     def installed = new File(localRepositoryPath, "io/barrel/p2p/$module").listFiles().find { it.directory }
     def entries = { String suffix ->
         new ZipFile(root.resolve("$module/target/$module-${installed.name}${suffix}.jar").toFile()).withCloseable { jar ->
@@ -26,5 +26,8 @@ for (module in ['barrel-p2p-core', 'barrel-p2p-spring-boot-starter', 'barrel-p2p
     assert model.name.text() && model.description.text() && model.licenses.license.name.text()
     ['parent', 'dependencyManagement', 'build', 'profiles'].each { assert model."$it".isEmpty() }
     assert model.dependencies.dependency.size() > 0
-    model.dependencies.dependency.each { assert it.version.text() ==~ /\d.+/ && it.scope.text() in ['compile', 'runtime'] }
+    model.dependencies.dependency.each {
+        assert it.version.text() ==~ /\d.+/
+        assert it.scope.text() in (it.artifactId == 'protobuf-java' ? ['provided'] : ['compile', 'runtime'])
+    }
 }

@@ -3,10 +3,12 @@ package io.barrel.p2p;
 import io.barrel.p2p.engine.BoundTransport;
 import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.transport.TransportConfig;
-import io.barrel.p2p.transport.quic.QuicTransport;
+import io.barrel.p2p.transport.TransportProvider;
+import io.barrel.p2p.transport.quic.QuicTransportProvider;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ServiceLoader;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,13 +23,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The default runtime of a node: QUIC over UDP, daemon threads, the clock of the system. Public so that a test kit can wrap
- * it. Stateless.
+ * it. Thread-safe.
  */
 public final class QuicRuntime implements NodeRuntime {
 
+    private final TransportProvider transports;
+
+    /** With Netty's maintained QUIC codec if {@code barrel-p2p-netty-quic} is on the class path, otherwise with that of its incubator. */
+    public QuicRuntime() {
+        this(ServiceLoader.load(TransportProvider.class, TransportProvider.class.getClassLoader())
+                .findFirst()
+                .orElseGet(QuicTransportProvider::new));
+    }
+
+    /** With the QUIC codec of {@code transports}, whatever else is on the class path. */
+    public QuicRuntime(TransportProvider transports) {
+        this.transports = transports;
+    }
+
     @Override
     public BoundTransport bind(TransportConfig config) {
-        QuicTransport transport = QuicTransport.bind(config);
+        TransportProvider.Bound transport = transports.bind(config);
         return new BoundTransport(transport, transport::open);
     }
 

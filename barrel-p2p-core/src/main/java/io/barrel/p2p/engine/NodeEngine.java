@@ -225,7 +225,8 @@ public final class NodeEngine
                 parts.data().path(),
                 overlay.display().attempts(),
                 overlay.display().isCatchingUp(),
-                state.departed());
+                state.departed(),
+                parts.transport().quicCodec().orElse(null));
     }
 
     /** The current links, newest first. */

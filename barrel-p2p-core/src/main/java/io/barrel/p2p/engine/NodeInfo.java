@@ -3,6 +3,7 @@ package io.barrel.p2p.engine;
 import io.barrel.p2p.wire.Peer;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running node.
@@ -21,6 +22,7 @@ import java.time.Instant;
  *     at most 3 s if no contact answers, otherwise 10 s, and another 10 s after a contact has accepted it
  * @param departedPeers how many of its active peers have left the cluster in order and were not replaced, counted since it last
  *     lost one in another way
+ * @param quicCodec name and version of its QUIC codec; null for a node of the test kit without a network
  */
 public record NodeInfo(
         Peer self,
@@ -33,7 +35,36 @@ public record NodeInfo(
         Path dataDir,
         JoinAttempts attempts,
         boolean catchingUp,
-        int departedPeers) {
+        int departedPeers,
+        @Nullable String quicCodec) {
+
+    /** Information about a node without a QUIC codec. */
+    public NodeInfo(
+            Peer self,
+            NodeState state,
+            Instant stateSince,
+            long incarnation,
+            String fingerprint,
+            String version,
+            Instant startedAt,
+            Path dataDir,
+            JoinAttempts attempts,
+            boolean catchingUp,
+            int departedPeers) {
+        this(
+                self,
+                state,
+                stateSince,
+                incarnation,
+                fingerprint,
+                version,
+                startedAt,
+                dataDir,
+                attempts,
+                catchingUp,
+                departedPeers,
+                null);
+    }
 
     /** Information about a node none of whose peers has left. */
     public NodeInfo(

@@ -5,6 +5,7 @@ import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 
 /**
  * One UDP port over which authenticated links to peers are dialled and accepted. Every method is called on the
@@ -14,6 +15,11 @@ public interface Transport extends AutoCloseable {
 
     /** The address the socket is bound to; if the configured port is 0, this has the real one. Any thread. */
     PeerAddress boundAddress();
+
+    /** Name and version of the QUIC codec; empty for a transport without one. Any thread. */
+    default Optional<String> quicCodec() {
+        return Optional.empty();
+    }
 
     /** The loop of this transport, on which its {@link TransportListener} is called. Any thread. */
     Loop loop();

@@ -35,13 +35,19 @@ final class Codecs {
 
     static ChannelHandler server(
             Tls tls, PathSize size, Duration idle, QuicTokenHandler tokens, ChannelHandler onConnection) {
-        return settings(new QuicServerCodecBuilder(), size, idle)
+        QuicServerCodecBuilder builder = settings(new QuicServerCodecBuilder(), size, idle)
                 .sslEngineProvider(tls::server)
                 .activeConnectionIdLimit(CONNECTION_IDS)
-                // The default signs ids, which costs HMACs for every packet.
-                .connectionIdAddressGenerator(QuicConnectionIdGenerator.randomGenerator())
                 .tokenHandler(tokens)
-                .handler(onConnection)
+                .handler(onConnection);
+        if (CodecRelease.current().retiresConnectionIdsSafely()) {
+            // The default signs ids, which costs HMACs for every packet.
+            return builder.connectionIdAddressGenerator(QuicConnectionIdGenerator.randomGenerator())
+                    .build();
+        }
+        SingleConnectionId single = new SingleConnectionId();
+        return builder.connectionIdAddressGenerator(single)
+                .resetTokenGenerator(single)
                 .build();
     }
 

@@ -5,9 +5,9 @@ import io.barrel.p2p.security.Authenticator;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.DialRequest;
 import io.barrel.p2p.transport.Loop;
-import io.barrel.p2p.transport.Transport;
 import io.barrel.p2p.transport.TransportConfig;
 import io.barrel.p2p.transport.TransportListener;
+import io.barrel.p2p.transport.TransportProvider;
 import io.barrel.p2p.transport.TransportStatistics;
 import io.barrel.p2p.wire.PeerAddress;
 import io.barrel.p2p.wire.Route;
@@ -22,22 +22,18 @@ import java.nio.ByteBuffer;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The transport over QUIC (RFC 9000): one UDP port and one event loop for every link, dialled or accepted.
- *
- * <p>After {@link #bind} the socket is bound but not read, so that the caller can prepare everything on the
- * {@link #loop}; {@link #open} starts receiving. No {@link TransportListener} or {@link Authenticator} is called
- * before.
- */
+/** The transport over QUIC (RFC 9000): one UDP port and one event loop for every link, dialled or accepted. */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
-public final class QuicTransport implements Transport {
+final class QuicTransport implements TransportProvider.Bound {
 
+    private final String codec = CodecRelease.current().toString();
     private final PeerAddress boundAddress;
     private final EventLoopGroup group;
     private final EventLoop eventLoop;
@@ -93,7 +89,7 @@ public final class QuicTransport implements Transport {
      * @throws NodeStartException if the address cannot be bound, or this platform has no native QUIC library; nothing stays
      *     open
      */
-    public static QuicTransport bind(TransportConfig config) {
+    static QuicTransport bind(TransportConfig config) {
         return bind(config, InetAddress::getAllByName);
     }
 
@@ -121,13 +117,7 @@ public final class QuicTransport implements Transport {
         sockets.look().toCompletableFuture().join();
     }
 
-    /**
-     * Starts receiving: from now on peers can dial this node, and its own dials are answered. Any thread; to be called
-     * once.
-     *
-     * @param authenticator authenticates connections; called on the loop
-     * @param listener is told about links; called on the loop
-     */
+    @Override
     public void open(Authenticator authenticator, TransportListener listener) {
         eventLoop.execute(() -> {
             connections.open(authenticator, listener);
@@ -138,6 +128,11 @@ public final class QuicTransport implements Transport {
     @Override
     public PeerAddress boundAddress() {
         return boundAddress;
+    }
+
+    @Override
+    public Optional<String> quicCodec() {
+        return Optional.of(codec);
     }
 
     @Override

@@ -31,7 +31,8 @@ final class LogLines implements AutoCloseable {
     }
 
     static LogLines of(Class<?> source) {
-        return new LogLines((Logger) LoggerFactory.getLogger(source));
+        // The loggers have the same names with either codec.
+        return new LogLines((Logger) LoggerFactory.getLogger(source.getName().replace(".quic.netty.", ".quic.")));
     }
 
     /** Each line as {@code message key=value key=value}. */

@@ -10,11 +10,13 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.incubator.codec.quic.QuicChannel;
+import io.netty.incubator.codec.quic.QuicChannelBootstrap;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** A QUIC endpoint without manners: it speaks the transport's TLS and ALPN and leaves the rest to the test. */
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -32,10 +34,15 @@ final class RawPeer implements AutoCloseable {
 
     /** Dials from a port of its own; what is sent waits until the connection is up. */
     RawConnection dial(PeerAddress to) {
+        return dial(to, UnaryOperator.identity());
+    }
+
+    /** As above, with further options. */
+    RawConnection dial(PeerAddress to, UnaryOperator<QuicChannelBootstrap> options) {
         RawConnection connection = new RawConnection(group.next());
         Bootstrap udp = udp(Codecs.client(tls, new PathSize(PathSize.UNPROBED), IDLE));
         udp.bind(InetAddress.getLoopbackAddress(), 0).addListener((ChannelFutureListener)
-                bound -> QuicChannel.newBootstrap(bound.channel())
+                bound -> options.apply(QuicChannel.newBootstrap(bound.channel()))
                         .handler(connection)
                         .remoteAddress(new InetSocketAddress(to.host(), to.port()))
                         .connect());

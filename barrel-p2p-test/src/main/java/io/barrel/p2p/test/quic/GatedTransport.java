@@ -10,6 +10,7 @@ import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 
 /** A transport that does not wait for its peers when it is closed for a dead node. */
 final class GatedTransport implements Transport {
@@ -27,6 +28,11 @@ final class GatedTransport implements Transport {
     @Override
     public PeerAddress boundAddress() {
         return real.boundAddress();
+    }
+
+    @Override
+    public Optional<String> quicCodec() {
+        return real.quicCodec();
     }
 
     @Override

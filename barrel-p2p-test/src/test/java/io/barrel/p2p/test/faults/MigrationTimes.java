@@ -117,13 +117,16 @@ class MigrationTimes {
     }
 
     private static BarrelP2p start(String name, Path directory, List<String> contacts, Reader reader) {
-        BarrelP2p node = BarrelP2p.create(BarrelP2pConfig.builder()
-                .nodeName(NodeId.of(name + "@test"))
-                .contactNodes(contacts)
-                .bindAddress("127.0.0.1")
-                .dataDir(directory.resolve(name))
-                .auth(AuthConfig.builder().cookie(Cookie.of("migration-times")).build())
-                .build());
+        BarrelP2p node = FaultsCodec.configured()
+                .create(BarrelP2pConfig.builder()
+                        .nodeName(NodeId.of(name + "@test"))
+                        .contactNodes(contacts)
+                        .bindAddress("127.0.0.1")
+                        .dataDir(directory.resolve(name))
+                        .auth(AuthConfig.builder()
+                                .cookie(Cookie.of("migration-times"))
+                                .build())
+                        .build());
         node.streams().accept(TAG, stream -> reader.read(stream.input()));
         node.start();
         return node;

@@ -24,6 +24,7 @@ final class NodeJvm {
             // The standard output is for the node's answers.
             "-Xlog:disable",
             "--enable-native-access=ALL-UNNAMED",
+            FaultsCodec.configured().option(),
             "-Dlogback.configurationFile=logback-node.xml");
 
     private static @Nullable List<String> command;

@@ -79,7 +79,7 @@ final class NodeMain {
                         .cookie(Cookie.of("the cookie of the fault tests"))
                         .build())
                 .build();
-        try (BarrelP2p node = BarrelP2p.create(config)) {
+        try (BarrelP2p node = FaultsCodec.configured().create(config)) {
             Hearing one = new Hearing();
             Hearing other = new Hearing();
             MeterRegistry meters = new SimpleMeterRegistry();

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation grows with every start; as text, because JavaScript would round the number
  * @param fingerprint fingerprint of its identity
  * @param version version of the library
+ * @param quicCodec name and version of the QUIC codec
  * @param startedAt when it was started
  */
 public record NodeDescriptor(
@@ -25,11 +26,12 @@ public record NodeDescriptor(
         @Nullable String incarnation,
         @Nullable String fingerprint,
         @Nullable String version,
+        @Nullable String quicCodec,
         @Nullable Instant startedAt) {
 
     static NodeDescriptor of(Optional<NodeInfo> node) {
         return node.map(NodeDescriptor::of)
-                .orElseGet(() -> new NodeDescriptor(null, word(NodeState.STOPPED), null, null, null, null, null));
+                .orElseGet(() -> new NodeDescriptor(null, word(NodeState.STOPPED), null, null, null, null, null, null));
     }
 
     private static NodeDescriptor of(NodeInfo node) {
@@ -40,6 +42,7 @@ public record NodeDescriptor(
                 Long.toString(node.incarnation()),
                 node.fingerprint(),
                 node.version(),
+                node.quicCodec(),
                 node.startedAt());
     }
 

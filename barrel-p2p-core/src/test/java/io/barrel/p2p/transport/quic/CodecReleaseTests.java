@@ -1,0 +1,61 @@
+package io.barrel.p2p.transport.quic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.incubator.codec.quic.QLogConfiguration;
+import io.netty.incubator.codec.quic.QuicChannelOption;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CodecReleaseTests {
+
+    @Test
+    void transportNamesTheCodecThatItRunsOn() {
+        try (TestNode node = TestNode.start("a")) {
+            assertThat(node.transport.quicCodec().orElseThrow()).matches("netty-incubator-codec-quic [0-9.]+Final");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.0.75.Final, false",
+        "4.2.9.Final, false",
+        "4.2.17.Final, false",
+        "4.2.18.Final, true",
+        "4.2.100.Final, true",
+        "5.0.0.Alpha1, true",
+        "latest, false",
+        ", false"
+    })
+    void onlyKnownReleasesRetireConnectionIdsSafely(String version, boolean safely) {
+        assertThat(new CodecRelease(version).retiresConnectionIdsSafely()).isEqualTo(safely);
+    }
+
+    /** Judged by the frames that the peer's own QUIC library has logged. */
+    @Test
+    void peerGetsNoConnectionIdToRetireUnlessThatIsSafe(@TempDir Path directory) throws IOException {
+        Path qlog = directory.resolve("peer.qlog");
+        try (TestNode node = TestNode.named("a")
+                        .handshakeTimeout(Duration.ofMillis(500))
+                        .start();
+                RawPeer peer = new RawPeer(Certificates.fresh())) {
+            RawConnection connection = peer.dial(
+                    node.address(),
+                    bootstrap -> bootstrap.option(
+                            QuicChannelOption.QLOG, new QLogConfiguration(qlog.toString(), "peer", "test")));
+            await().atMost(TestNode.PATIENCE).until(connection::isClosed);
+        }
+
+        String frames = Files.readString(qlog);
+        assertThat(frames).contains("\"handshake_done\"");
+        assertThat(frames.contains("\"new_connection_id\""))
+                .isEqualTo(CodecRelease.current().retiresConnectionIdsSafely());
+    }
+}
