@@ -86,6 +86,12 @@
             <groupId>org.bouncycastle</groupId>
             <artifactId>bcpkix-jdk18on</artifactId>
         </dependency>
+        <!-- For the comparison of the QUIC codecs. -->
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
+            <artifactId>barrel-p2p-netty-quic</artifactId>
+            <optional>true</optional>
+        </dependency>
         <!-- For the loads of the endpoint and the time of a start; the benchmarks beside others do without. -->
         <dependency>
             <groupId>io.barrel.p2p</groupId>

@@ -21,10 +21,11 @@ public record Comparison(Figure figure, List<Double> first, List<Double> second)
         double[] run(Duration time) throws InterruptedException;
     }
 
-    /** Compares QUIC alone with this library. */
-    static List<Comparison> measure(Workload workload, Side raw, Side ours, Settings settings)
+    /** Compares two sides, such as QUIC alone and this library. */
+    static List<Comparison> measure(Workload workload, Side first, Side second, Settings settings)
             throws InterruptedException {
-        return measure(workload.figures(), time -> workload.run(raw, time), time -> workload.run(ours, time), settings);
+        return measure(
+                workload.figures(), time -> workload.run(first, time), time -> workload.run(second, time), settings);
     }
 
     /** Measures both cases in turn, so that a disturbance of the machine affects both. Each round begins with the other one. */

@@ -58,8 +58,8 @@ public final class LongRun {
         long bytes = Math.round(share * BYTES);
         String later = String.format(Locale.ROOT, "One stream after %,d MB", bytes / 1_000_000);
         try (WorkDirectory work = WorkDirectory.create();
-                OtherProcess other =
-                        OtherProcess.start(work.path(), settings.output().resolveSibling("long-run.log"));
+                OtherProcess other = OtherProcess.start(
+                        work.path(), settings.output().resolveSibling("long-run.log"), Codec.INCUBATOR);
                 NodeSide ours = new NodeSide(
                         work.path(), other.ready().called(), other.ready().door());
                 Side stream = new StreamSide(ours)) {

@@ -41,11 +41,10 @@ final class MemberSide implements Side {
         String contact = StandardCharsets.UTF_8
                 .decode(Side.get(messages.request(ADDRESS, ByteBuffer.allocate(0))))
                 .toString();
-        this.node = BarrelP2p.create(Nodes.configuration(NodeId.of("asking@bench"), base)
+        this.node = Codec.INCUBATOR.create(Nodes.configuration(NodeId.of("asking@bench"), base)
                 .membership(few())
                 .channelGc(new ChannelGcConfig(Duration.ofMillis(100), Duration.ZERO))
-                .contactNodes(List.of(contact))
-                .build());
+                .contactNodes(List.of(contact)));
         node.start();
     }
 

@@ -26,8 +26,12 @@ public final class NodeSide implements Side {
      * @param door contact of {@link Nodes#DOOR}
      */
     public NodeSide(Path base, String called, String door) throws InterruptedException {
-        this.caller = Nodes.create(Nodes.CALLER, base);
-        this.visitor = Nodes.create(Nodes.VISITOR, base);
+        this(base, called, door, Codec.INCUBATOR);
+    }
+
+    NodeSide(Path base, String called, String door, Codec codec) throws InterruptedException {
+        this.caller = codec.create(Nodes.configuration(Nodes.CALLER, base));
+        this.visitor = codec.create(Nodes.configuration(Nodes.VISITOR, base));
         this.door = door;
         caller.start();
         join(called);

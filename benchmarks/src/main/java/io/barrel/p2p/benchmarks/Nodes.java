@@ -43,7 +43,7 @@ public final class Nodes {
 
     /** Creates a node that finds others through contacts, and does not start it. */
     public static BarrelP2p create(NodeId name, Path base, List<String> contacts) {
-        return BarrelP2p.create(configuration(name, base).contactNodes(contacts).build());
+        return Codec.INCUBATOR.create(configuration(name, base).contactNodes(contacts));
     }
 
     /** The configuration of a node with its data below a directory. */
@@ -61,7 +61,11 @@ public final class Nodes {
     }
 
     static BarrelP2p startCalled(BarrelP2pConfig.Builder configuration) {
-        BarrelP2p node = BarrelP2p.create(configuration.build());
+        return startCalled(configuration, Codec.INCUBATOR);
+    }
+
+    static BarrelP2p startCalled(BarrelP2pConfig.Builder configuration, Codec codec) {
+        BarrelP2p node = codec.create(configuration);
         Tally tally = new Tally();
         node.messaging().handle(ADDRESS, message -> handle(tally, message));
         node.streams().accept(ADDRESS, stream -> count(tally, stream.input()));

@@ -26,10 +26,10 @@ final class OtherProcess implements AutoCloseable {
      * @param base directory in which data directories are created
      * @param log file for its log
      */
-    static OtherProcess start(Path base, Path log) {
+    static OtherProcess start(Path base, Path log, Codec codec) {
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
-            Process process = Jvm.of(Peer.class, List.of(), List.of(base.toString()))
+            Process process = Jvm.of(Peer.class, List.of(), List.of(base.toString(), codec.name()))
                     .redirectError(log.toFile())
                     .start();
             try {

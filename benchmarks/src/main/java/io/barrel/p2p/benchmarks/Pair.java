@@ -29,6 +29,9 @@ public final class Pair {
             new OneWay("One way", MEDIUM),
             new OneWay("One way", LARGE));
 
+    static final Workload JOIN = new Connects("Join until the first reply", SMALL);
+    static final Workload STREAM = new OneWay("One stream", LARGE);
+
     private Pair() {}
 
     /** Measures with the settings of the system properties, and prints the results. */
@@ -42,7 +45,7 @@ public final class Pair {
     static List<Comparison> run(Settings settings) throws IOException, InterruptedException {
         Path log = settings.output().resolveSibling("peer.log");
         try (WorkDirectory work = WorkDirectory.create();
-                OtherProcess other = OtherProcess.start(work.path(), log);
+                OtherProcess other = OtherProcess.start(work.path(), log, Codec.INCUBATOR);
                 Side raw = new RawSide(other.ready().rawPort());
                 NodeSide ours = new NodeSide(
                         work.path(), other.ready().called(), other.ready().door());
@@ -52,9 +55,8 @@ public final class Pair {
                 comparisons.addAll(Comparison.measure(workload, raw, ours, settings));
             }
             comparisons.addAll(Comparison.measure(new Allocations(SMALL), raw, ours, settings));
-            comparisons.addAll(
-                    Comparison.measure(new Connects("Join until the first reply", SMALL), raw, ours, settings));
-            comparisons.addAll(Comparison.measure(new OneWay("One stream", LARGE), raw, stream, settings));
+            comparisons.addAll(Comparison.measure(JOIN, raw, ours, settings));
+            comparisons.addAll(Comparison.measure(STREAM, raw, stream, settings));
             // Last, because it has the other process start further nodes.
             try (Side member = new MemberSide(ours, work.path())) {
                 comparisons.addAll(Comparison.measure(

@@ -40,14 +40,15 @@ public final class Peer {
     /**
      * Runs until standard input ends.
      *
-     * @param arguments the directory in which data directories are created
+     * @param arguments the directory in which data directories are created, and the nodes' {@link Codec}
      */
     public static void main(String[] arguments) throws IOException {
         Path base = Path.of(arguments[0]);
+        Codec codec = Codec.valueOf(arguments[1]);
         Tally tally = new Tally();
         try (RawServer raw = new RawServer(tally::count, tally::answer);
-                BarrelP2p called = Nodes.startCalled(Nodes.CALLED, base);
-                BarrelP2p door = Nodes.startCalled(Nodes.DOOR, base)) {
+                BarrelP2p called = Nodes.startCalled(Nodes.configuration(Nodes.CALLED, base), codec);
+                BarrelP2p door = Nodes.startCalled(Nodes.configuration(Nodes.DOOR, base), codec)) {
             called.messaging()
                     .handle(MemberSide.ADDRESS, MessageHandler.replying(message -> MemberSide.startCluster(base)));
             System.out.println(new Ready(raw.port(), Nodes.contact(called), Nodes.contact(door)).format());

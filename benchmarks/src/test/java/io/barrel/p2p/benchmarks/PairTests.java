@@ -34,6 +34,16 @@ class PairTests {
     }
 
     @Test
+    void bothCodecsAreMeasuredInOneRun() throws IOException, InterruptedException {
+        List<Comparison> comparisons = CodecPair.run(
+                new Settings(1, Duration.ofMillis(20), Duration.ofMillis(20), directory.resolve("codecs.md")));
+        assertThat(comparisons)
+                .hasSize(8)
+                .allSatisfy(comparison ->
+                        assertThat(comparison.ratio()).isPositive().isFinite());
+    }
+
+    @Test
     void tableShowsMedianLeastAndGreatestAndTheRatioOfMedians() {
         Comparison comparison = new Comparison(
                 new Workload.Figure("Requests", "requests/s"),
