@@ -250,6 +250,7 @@ public final class BarrelP2p implements AutoCloseable {
                 clients.ended();
                 engine = Optional.empty();
                 clients.stopped();
+                services.stopped();
             }
         }
     }

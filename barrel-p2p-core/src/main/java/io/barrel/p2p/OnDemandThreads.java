@@ -1,5 +1,7 @@
 package io.barrel.p2p;
 
+import io.barrel.p2p.concurrent.JoiningThreadPool;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -8,7 +10,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,8 @@ final class OnDemandThreads extends AbstractExecutorService {
     OnDemandThreads(int most, int capacity, ThreadFactory factory) {
         this.most = most;
         this.capacity = capacity;
-        this.threads = new ThreadPoolExecutor(
-                0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+        this.threads = new JoiningThreadPool(
+                0, Integer.MAX_VALUE, Duration.ofSeconds(IDLE_SECONDS), new SynchronousQueue<>(), factory);
     }
 
     @Override

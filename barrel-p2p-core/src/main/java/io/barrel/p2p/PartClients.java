@@ -191,6 +191,7 @@ final class PartClients {
         schedules.stopped();
         evictions.stopped();
         locks.stopped();
+        maps.stopped();
     }
 
     /** Registers their meters. */

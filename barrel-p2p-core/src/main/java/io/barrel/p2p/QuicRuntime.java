@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import io.barrel.p2p.concurrent.JoiningThreadPool;
 import io.barrel.p2p.engine.BoundTransport;
 import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.transport.TransportConfig;
@@ -15,7 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
@@ -56,7 +56,7 @@ public final class QuicRuntime implements NodeRuntime {
             return thread;
         };
         return threads == 1
-                ? new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(capacity), named)
+                ? new JoiningThreadPool(1, 1, Duration.ZERO, new LinkedBlockingQueue<>(capacity), named)
                 : new OnDemandThreads(threads, capacity, named);
     }
 

@@ -4,6 +4,7 @@ import io.barrel.p2p.claim.Callback;
 import io.barrel.p2p.delivery.EventDispatcher;
 import io.barrel.p2p.delivery.MessagingParts;
 import io.barrel.p2p.engine.NodeRuntime;
+import io.barrel.p2p.loop.Executors;
 import io.barrel.p2p.node.NodeSettings;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.stream.StreamConfig;
@@ -145,7 +146,7 @@ final class UserThreads {
         }
         beforeInterrupt.run();
         callbacks.forEach((kind, executor) -> {
-            List<Runnable> notBegun = executor.shutdownNow();
+            List<Runnable> notBegun = Executors.interrupt(executor);
             if (kind == Callback.COMPLETIONS) {
                 notBegun.forEach(Runnable::run);
             }

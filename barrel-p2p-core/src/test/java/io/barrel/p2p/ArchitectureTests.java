@@ -46,7 +46,7 @@ class ArchitectureTests {
      * is above the machines, so that these cannot use it.
      */
     private static final List<List<String>> FLOORS = List.of(
-            List.of("text"),
+            List.of("text", "concurrent"),
             List.of("error", "wire"),
             List.of("clock", "event", "path", "memory"),
             List.of("disk"),

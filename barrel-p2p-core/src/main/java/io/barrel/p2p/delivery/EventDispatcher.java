@@ -1,6 +1,7 @@
 package io.barrel.p2p.delivery;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.loop.Executors;
 import java.util.Collection;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -63,7 +64,7 @@ public final class EventDispatcher {
         }
         try {
             if (!executor.awaitTermination(millis, TimeUnit.MILLISECONDS)) {
-                int waiting = executor.shutdownNow().size();
+                int waiting = Executors.interrupt(executor).size();
                 log.atWarn().log("An event listener did not return in time; {} events were not delivered", waiting);
             }
         } catch (InterruptedException e) {

@@ -60,7 +60,7 @@ final class NodeThreads {
         ending.step(() -> Executors.close(announcement, graceMillis));
         ending.step(() -> Executors.close(discovery, graceMillis));
         // No peer waits for a policy any more.
-        ending.step(admission::shutdownNow);
+        ending.step(() -> Executors.interrupt(admission));
         ending.step(() -> Executors.close(disk, graceMillis));
     }
 }

@@ -7,7 +7,21 @@ import java.util.concurrent.TimeUnit;
 /** Ways to stop the executors of a node. */
 public final class Executors {
 
+    /** How long interrupted tasks are awaited. One that ignores the interrupt keeps its thread. */
+    private static final long INTERRUPTED_MILLIS = 100;
+
     private Executors() {}
+
+    /** Interrupts the running tasks and waits briefly for their threads to end. Returns the tasks that have not begun. */
+    public static List<Runnable> interrupt(ExecutorService executor) {
+        List<Runnable> notBegun = executor.shutdownNow();
+        try {
+            executor.awaitTermination(INTERRUPTED_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return notBegun;
+    }
 
     /** Waits for tasks to end for the given time, and interrupts those that take longer. */
     public static void close(ExecutorService executor, long graceMillis) {
@@ -23,7 +37,7 @@ public final class Executors {
     private static List<Runnable> end(ExecutorService executor, long graceMillis) {
         executor.shutdown();
         try {
-            return executor.awaitTermination(graceMillis, TimeUnit.MILLISECONDS) ? List.of() : executor.shutdownNow();
+            return executor.awaitTermination(graceMillis, TimeUnit.MILLISECONDS) ? List.of() : interrupt(executor);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return executor.shutdownNow();

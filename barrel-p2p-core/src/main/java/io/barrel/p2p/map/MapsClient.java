@@ -1,6 +1,7 @@
 package io.barrel.p2p.map;
 
 import io.barrel.p2p.claim.GroupNames;
+import io.barrel.p2p.concurrent.DelayScheduler;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.replica.Answer;
@@ -18,7 +19,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,14 +29,15 @@ public final class MapsClient implements ReplicatedMaps {
     /** For how many maps it is logged that their entries cannot be read. */
     private static final int MOST_LINES = 100;
 
-    /** Runs a task after a second. */
-    private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+    /** After so long, a listener for which there was no thread is tried again. */
+    private static final long RETRY_MILLIS = 1_000;
 
     static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
 
     private final Supplier<Optional<? extends PartPort>> running;
     private final Executor executor;
     private final NotRunning notRunning;
+    private final DelayScheduler retries = new DelayScheduler("barrel-p2p-map-retries");
     private final List<Listening<?, ?>> listeners = new CopyOnWriteArrayList<>();
     private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
     private final PendingWrites<ByteString, ByteString> pending = new PendingWrites<>();
@@ -154,13 +155,18 @@ public final class MapsClient implements ReplicatedMaps {
     }
 
     <K, V> Subscription listen(MapClient<K, V> map, Listening.@Nullable OneKey<K> only, MapListener<K, V> listener) {
-        Listening<K, V> listening = new Listening<>(map, only, listener, executor, LATER);
+        Listening<K, V> listening = new Listening<>(map, only, listener, executor, this::retry);
         listeners.add(listening);
         running().ifPresent(view -> listening.tell(view.keys(map.name())));
         return () -> {
             listeners.remove(listening);
             listening.close();
         };
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
+    private void retry(Runnable task) {
+        retries.schedule(task, RETRY_MILLIS);
     }
 
     /** The node has started. */
@@ -183,6 +189,11 @@ public final class MapsClient implements ReplicatedMaps {
     /** The node stops, and the grace period of listeners is over. No further call begins until the next start. */
     public void stopping() {
         listeners.forEach(Listening::suspend);
+    }
+
+    /** The node has stopped. Listeners go on with its next start. */
+    public void stopped() {
+        retries.stop();
     }
 
     /** Values may have expired while the node was stopped. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.service;
 
+import io.barrel.p2p.concurrent.JoinableThreads;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -32,16 +33,15 @@ final class EarlyCalls {
 
     private static final int THREADS = 4;
     private static final long PAUSE_MILLIS = 20;
+    private static final long IDLE_MILLIS = 5_000;
+    private static final long STOP_MILLIS = 1_000;
 
-    /** Its threads end some time after the start of the node. */
-    private final ThreadPoolExecutor executor =
-            new ThreadPoolExecutor(THREADS, THREADS, 5, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                Thread thread = new Thread(task, "barrel-p2p-early-calls");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final JoinableThreads threads = JoinableThreads.daemons("barrel-p2p-early-calls");
 
-    private final Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, executor);
+    /** Its threads end some time after the start of the node. One of them makes the calls, the others complete their results. */
+    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
+            THREADS, THREADS, IDLE_MILLIS, TimeUnit.MILLISECONDS, new LinkedBlockingQueue<>(), threads);
+
     private final Predicate<String> mayBeKnownSoon;
     private final LongSupplier nanos;
     private final UnaryOperator<Runnable> onBehalf;
@@ -98,6 +98,13 @@ final class EarlyCalls {
         return call.apply(payload, timeout);
     }
 
+    /** Waits at most a second until the calls that waited have failed and the threads have ended. Called when the node has stopped. */
+    void awaitIdle() {
+        executor.setKeepAliveTime(1, TimeUnit.NANOSECONDS);
+        threads.join(STOP_MILLIS);
+        executor.setKeepAliveTime(IDLE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
     private synchronized boolean add(Waiting<?> early) {
         boolean follows = waiting.stream().anyMatch(before -> before.service.equals(early.service));
         long sum = bytes + early.payload.remaining();
@@ -108,7 +115,7 @@ final class EarlyCalls {
         bytes = sum;
         if (empty) {
             empty = false;
-            later.execute(this::look);
+            executor.execute(this::look);
         }
         return true;
     }
@@ -118,6 +125,7 @@ final class EarlyCalls {
      * overtakes them.
      */
     private void look() {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
         List<Waiting<?>> due = due();
         due.forEach(early -> early.making.run());
         remove(due);
@@ -137,7 +145,7 @@ final class EarlyCalls {
         made.forEach(early -> bytes -= early.size);
         empty = waiting.isEmpty();
         if (!empty) {
-            later.execute(this::look);
+            executor.execute(this::look);
         }
     }
 

@@ -83,6 +83,11 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
         offered.forEach(this::offer);
     }
 
+    /** The node has stopped. */
+    public void stopped() {
+        early.awaitIdle();
+    }
+
     /** Logs it if the service is refused, because no caller waits for the answer. */
     @SuppressWarnings("FutureReturnValueIgnored") // logging does not fail
     private void offer(String service, Map<String, String> metadata) {

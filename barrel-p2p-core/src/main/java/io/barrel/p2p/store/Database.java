@@ -6,10 +6,10 @@ import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.shaded.protobuf.ByteString;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.Driver;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -25,8 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class Database implements AutoCloseable {
 
-    /** Loaded by name, because nodes without jobs, reminders and maps do not need it. */
-    private static final String DRIVER = "org.sqlite.JDBC";
+    /**
+     * Loaded by name, because nodes without jobs, reminders and maps do not need it. The driver's class is not used: it registers itself with
+     * {@code DriverManager}, which would pin the class loader of a web application.
+     */
+    private static final String CONNECTION = "org.sqlite.jdbc4.JDBC4Connection";
 
     private static final Hasher64 XXH3 = Hashing.xxh3_64();
 
@@ -103,11 +106,7 @@ final class Database implements AutoCloseable {
         Properties properties = new Properties();
         // Otherwise the driver runs a query after each INSERT.
         properties.setProperty("jdbc.get_generated_keys", "false");
-        Connection connection = driver().connect("jdbc:sqlite:" + file, properties);
-        if (connection == null) {
-            throw new SQLException(DRIVER + " does not open " + file);
-        }
-        Database database = new Database(connection);
+        Database database = new Database(connect(file, properties));
         try {
             for (String setting : settings) {
                 database.run(setting);
@@ -122,12 +121,17 @@ final class Database implements AutoCloseable {
         }
     }
 
-    private static Driver driver() throws SQLException {
+    private static Connection connect(String file, Properties properties) throws SQLException {
         try {
-            return Class.forName(DRIVER)
-                    .asSubclass(Driver.class)
-                    .getDeclaredConstructor()
-                    .newInstance();
+            return Class.forName(CONNECTION)
+                    .asSubclass(Connection.class)
+                    .getConstructor(String.class, String.class, Properties.class)
+                    .newInstance("jdbc:sqlite:" + file, file, properties);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e.getCause());
         } catch (ReflectiveOperationException e) {
             throw new SQLException("org.xerial:sqlite-jdbc is not on the class path", e);
         }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.transport.quic;
 
+import io.barrel.p2p.concurrent.JoinableThreads;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
@@ -28,8 +29,10 @@ final class HostResolver implements AutoCloseable {
     private static final int THREADS = 4;
     private static final int WAITING = 1_024;
     private static final int ANY_PORT = 9;
+    private static final long END_MILLIS = 100;
 
     private final Names names;
+    private final JoinableThreads threads;
     private final ThreadPoolExecutor executor;
 
     /** Where names are looked up. */
@@ -42,12 +45,9 @@ final class HostResolver implements AutoCloseable {
     /** A resolver whose threads have that name. */
     HostResolver(String threadName, Names names) {
         this.names = names;
+        threads = JoinableThreads.daemons(threadName);
         executor = new ThreadPoolExecutor(
-                THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING), task -> {
-                    Thread thread = new Thread(task, threadName);
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                THREADS, THREADS, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING), threads);
         executor.allowCoreThreadTimeOut(true);
     }
 
@@ -120,5 +120,11 @@ final class HostResolver implements AutoCloseable {
     @Override
     public void close() {
         executor.shutdownNow();
+    }
+
+    /** Closes it and waits briefly for its threads: a look-up by the system cannot be interrupted. Not on the loop. */
+    void closeAndJoin() {
+        close();
+        threads.join(END_MILLIS);
     }
 }

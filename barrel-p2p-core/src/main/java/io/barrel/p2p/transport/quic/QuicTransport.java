@@ -1,5 +1,6 @@
 package io.barrel.p2p.transport.quic;
 
+import io.barrel.p2p.concurrent.JoinableThreads;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.security.Authenticator;
 import io.barrel.p2p.transport.CloseReason;
@@ -36,6 +37,8 @@ final class QuicTransport implements TransportProvider.Bound {
     private final String codec = CodecRelease.current().toString();
     private final PeerAddress boundAddress;
     private final EventLoopGroup group;
+    private final JoinableThreads loopThread;
+    private final HostResolver resolver;
     private final EventLoop eventLoop;
     private final NettyLoop loop;
     private final AddressSockets sockets;
@@ -49,10 +52,11 @@ final class QuicTransport implements TransportProvider.Bound {
 
     private QuicTransport(TransportConfig config, UdpSocket udp, HostResolver.Names names) {
         group = udp.group();
+        loopThread = udp.thread();
         eventLoop = udp.channel().eventLoop();
         loop = new NettyLoop(eventLoop, config.outOfMemory());
         boundAddress = new PeerAddress(config.bindAddress(), udp.address().getPort());
-        HostResolver resolver = new HostResolver(UdpSocket.threadName(udp.address()) + "-resolver", names);
+        resolver = new HostResolver(UdpSocket.threadName(udp.address()) + "-resolver", names);
         sockets = new AddressSockets(udp, config.path().autoMigrate(), resolver::ofThisHost);
         AfterRead afterRead = new AfterRead(eventLoop);
         socket = new SharedSocket(sockets, afterRead);
@@ -95,6 +99,10 @@ final class QuicTransport implements TransportProvider.Bound {
 
     /** The same with another source of names. */
     static QuicTransport bind(TransportConfig config, HostResolver.Names names) {
+        return SetupThread.call(() -> setUp(config, names));
+    }
+
+    private static QuicTransport setUp(TransportConfig config, HostResolver.Names names) {
         NativeLibrary.require();
         UdpSocket udp = UdpSocket.bind(config);
         try {
@@ -192,10 +200,14 @@ final class QuicTransport implements TransportProvider.Bound {
             }
         }
         // A loop on which closing failed would never end.
-        if (!group.terminationFuture().awaitUninterruptibly(graceMillis + LAST_GRACE)) {
+        if (group.terminationFuture().awaitUninterruptibly(graceMillis + LAST_GRACE)) {
+            loopThread.join(UdpSocket.END_MILLIS);
+            tls.close();
+        } else {
             group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
             log.atWarn().log("The transport was not closed in time; the port is free when the process ends");
         }
+        resolver.closeAndJoin();
     }
 
     private void beginClose(CloseReason reason, long graceMillis) {

@@ -4,10 +4,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioDatagramChannel;
@@ -21,15 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How sockets are made and awaited. Netty's own library for Linux wakes a loop in half the processor time that the JDK takes. The
- * classes of the loops are deprecated in Netty 4.2, but 4.1 has them, too.
+ * How sockets are made and awaited. Netty's own library for Linux wakes a loop in half the processor time that the JDK takes.
  */
 @SuppressWarnings("deprecation")
 enum SocketKind {
     EPOLL {
         @Override
         EventLoopGroup loop(ThreadFactory threads) {
-            return new EpollEventLoopGroup(1, threads);
+            try {
+                return new SingleThreadIoEventLoop(null, threads, EpollIoHandler.newFactory());
+            } catch (NoClassDefFoundError netty41) {
+                return new EpollEventLoopGroup(1, threads);
+            }
         }
 
         @Override
@@ -56,7 +62,11 @@ enum SocketKind {
     JDK {
         @Override
         EventLoopGroup loop(ThreadFactory threads) {
-            return new NioEventLoopGroup(1, threads);
+            try {
+                return new SingleThreadIoEventLoop(null, threads, NioIoHandler.newFactory());
+            } catch (NoClassDefFoundError netty41) {
+                return new NioEventLoopGroup(1, threads);
+            }
         }
 
         @Override
@@ -88,7 +98,10 @@ enum SocketKind {
         return Epoll.isAvailable() ? EPOLL : JDK;
     }
 
-    /** A loop with one thread. */
+    /**
+     * A loop with one thread. It has no group around it, except with Netty 4.1: the end of a group starts the thread of Netty's
+     * {@code GlobalEventExecutor}, which outlives the node by a second.
+     */
     abstract EventLoopGroup loop(ThreadFactory threads);
 
     /** A new socket that is not bound. */

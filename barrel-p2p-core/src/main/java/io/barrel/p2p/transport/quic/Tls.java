@@ -11,6 +11,7 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -31,7 +32,7 @@ final class Tls {
 
     private static final AttributeKey<Contexts> BEGAN_WITH = AttributeKey.valueOf(Tls.class, "contexts");
 
-    private volatile Contexts contexts;
+    private volatile @Nullable Contexts contexts;
 
     /** One certificate in both roles. Compared by identity. */
     private static final class Contexts {
@@ -51,7 +52,15 @@ final class Tls {
 
     /** Uses another certificate for every connection that begins from now on. */
     void use(PrivateKey key, X509Certificate certificate) {
-        contexts = contexts(key, certificate);
+        contexts = SetupThread.call(() -> contexts(key, certificate));
+    }
+
+    /**
+     * Lets the contexts be finalized. Until then their native halves pin the class loader, and with it every static field that may lead
+     * back to this object.
+     */
+    void close() {
+        contexts = null;
     }
 
     private static Contexts contexts(PrivateKey key, X509Certificate certificate) {
@@ -82,7 +91,7 @@ final class Tls {
     }
 
     private Contexts begin(QuicChannel channel) {
-        Contexts current = contexts;
+        Contexts current = Objects.requireNonNull(contexts, "the transport is closed");
         channel.attr(BEGAN_WITH).set(current);
         return current;
     }

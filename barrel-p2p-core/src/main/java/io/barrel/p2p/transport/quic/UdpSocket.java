@@ -1,5 +1,6 @@
 package io.barrel.p2p.transport.quic;
 
+import io.barrel.p2p.concurrent.JoinableThreads;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.transport.TransportConfig;
 import io.netty.channel.Channel;
@@ -17,14 +18,23 @@ import java.util.concurrent.TimeUnit;
 /**
  * A bound UDP channel, not read yet, and the event loop it runs on.
  *
+ * @param thread of the loop
  * @param size how large its datagrams may become
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 record UdpSocket(
-        SocketKind kind, EventLoopGroup group, DatagramChannel channel, InetSocketAddress address, PathSize size) {
+        SocketKind kind,
+        EventLoopGroup group,
+        JoinableThreads thread,
+        DatagramChannel channel,
+        InetSocketAddress address,
+        PathSize size) {
 
     private static final int RECEIVE_BUFFER = PathSize.LARGEST + 384;
     private static final int KERNEL_BUFFER = 2 << 20;
+
+    /** How long the thread of a loop that has terminated may take to end. */
+    static final long END_MILLIS = 1_000;
 
     /** @throws NodeStartException if the address cannot be bound; nothing stays open */
     static UdpSocket bind(TransportConfig config) {
@@ -34,7 +44,8 @@ record UdpSocket(
     /** Binds a socket of that kind; see {@link #bind(TransportConfig)}. */
     static UdpSocket bind(TransportConfig config, SocketKind kind) {
         InetSocketAddress wanted = new InetSocketAddress(config.bindAddress(), config.port());
-        EventLoopGroup group = loop(kind, threadName(wanted));
+        JoinableThreads thread = loopThread(threadName(wanted));
+        EventLoopGroup group = kind.loop(thread);
         try {
             if (wanted.isUnresolved()) {
                 throw new IOException("unknown host " + config.bindAddress());
@@ -46,9 +57,9 @@ record UdpSocket(
             channel.bind(wanted).syncUninterruptibly();
             InetSocketAddress address = channel.localAddress();
             channel.eventLoop().execute(() -> Thread.currentThread().setName(threadName(address)));
-            return new UdpSocket(kind, group, channel, address, PathSize.of(wanted.getAddress(), whole));
+            return new UdpSocket(kind, group, thread, channel, address, PathSize.of(wanted.getAddress(), whole));
         } catch (Exception e) {
-            shutDown(group);
+            shutDown(group, thread);
             throw new NodeStartException(
                     NodeStartException.Kind.BIND_FAILED,
                     "Cannot bind UDP " + config.bindAddress() + ":" + config.port() + ": " + e.getMessage() + ".",
@@ -110,8 +121,8 @@ record UdpSocket(
         return "barrel-p2p-" + address.getPort();
     }
 
-    private static EventLoopGroup loop(SocketKind kind, String threadName) {
-        return kind.loop(task -> {
+    private static JoinableThreads loopThread(String threadName) {
+        return new JoinableThreads(task -> {
             Thread thread = new FastThreadLocalThread(task, threadName);
             thread.setDaemon(true);
             return thread;
@@ -130,11 +141,12 @@ record UdpSocket(
 
     /** Closes the channel and the loop and waits for it. */
     void close() {
-        shutDown(group);
+        shutDown(group, thread);
     }
 
-    private static void shutDown(EventLoopGroup group) {
+    private static void shutDown(EventLoopGroup group, JoinableThreads thread) {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         group.terminationFuture().awaitUninterruptibly();
+        thread.join(END_MILLIS);
     }
 }
