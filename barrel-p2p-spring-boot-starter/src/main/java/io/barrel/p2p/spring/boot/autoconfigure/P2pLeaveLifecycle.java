@@ -1,15 +1,19 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.concurrent.DelayScheduler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -17,7 +21,7 @@ import org.springframework.context.SmartLifecycle;
  * node does ends first, because another node begins it as soon as this one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That
  * bean also starts the node; this one only remembers that the node has to leave.
  */
-final class P2pLeaveLifecycle implements SmartLifecycle {
+final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
 
     /** Above the graceful shutdown of the web server, at {@code DEFAULT_PHASE - 1024}: the highest phase stops first. */
     static final int PHASE = SmartLifecycle.DEFAULT_PHASE;
@@ -35,6 +39,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle {
     private final BarrelP2p node;
     private final Supplier<Stream<WorkUnderWay>> work;
     private final Duration patience;
+    private final DelayScheduler timeouts = new DelayScheduler("barrel-p2p-leave");
     private volatile boolean running;
 
     /**
@@ -110,9 +115,13 @@ final class P2pLeaveLifecycle implements SmartLifecycle {
                 work.get().map(under -> under.finish().toCompletableFuture()).toArray(CompletableFuture[]::new));
     }
 
-    private static CompletionStage<?> within(long millis, Supplier<? extends CompletionStage<?>> step) {
+    @SuppressWarnings("FutureReturnValueIgnored") // cancelling does not fail
+    private CompletionStage<?> within(long millis, Supplier<? extends CompletionStage<?>> step) {
         try {
-            return step.get().toCompletableFuture().copy().orTimeout(millis, TimeUnit.MILLISECONDS);
+            CompletableFuture<?> copy = step.get().toCompletableFuture().copy();
+            Future<?> timeout = timeouts.schedule(() -> copy.completeExceptionally(new TimeoutException()), millis);
+            copy.whenComplete((result, failure) -> timeout.cancel(false));
+            return copy;
         } catch (RuntimeException | LinkageError e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -127,6 +136,11 @@ final class P2pLeaveLifecycle implements SmartLifecycle {
                             failure.toString());
         }
         return null;
+    }
+
+    @Override
+    public void destroy() {
+        timeouts.stop();
     }
 
     @Override

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The settings of single caches. Warns of those that have no effect. Any thread. */
-final class CacheSettings implements ApplicationListener<ApplicationReadyEvent> {
+final class CacheSettings implements ApplicationListener<ApplicationReadyEvent>, DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(P2pCaches.class);
 
@@ -28,6 +29,11 @@ final class CacheSettings implements ApplicationListener<ApplicationReadyEvent> 
     Function<String, Settings> use() {
         used = true;
         return options::get;
+    }
+
+    @Override
+    public void destroy() {
+        options.destroy();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.cloud;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.concurrent.DelayScheduler;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.messaging.Message;
@@ -16,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
@@ -28,12 +30,16 @@ import org.springframework.context.SmartLifecycle;
  * the web server runs on for a while, to serve callers that have already chosen this instance.
  */
 public final class WebAnnouncer
-        implements SmartLifecycle, AutoServiceRegistration, ApplicationListener<WebServerInitializedEvent> {
+        implements SmartLifecycle,
+                AutoServiceRegistration,
+                ApplicationListener<WebServerInitializedEvent>,
+                DisposableBean {
 
     private static final String MANAGEMENT = "management";
 
     private static final Logger logger = LoggerFactory.getLogger(WebAnnouncer.class);
 
+    private final DelayScheduler scheduler = new DelayScheduler("barrel-p2p-web-announcer");
     private final BarrelP2p node;
     private final ServiceRegistry registry;
     private final WebAnnouncement announcement;
@@ -209,6 +215,7 @@ public final class WebAnnouncer
         stop(callback, true);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // Spring waits for the callback
     private void stop(Runnable callback, boolean wait) {
         running = false;
         withdraw();
@@ -217,8 +224,13 @@ public final class WebAnnouncer
             callback.run();
         } else {
             logger.debug("The web endpoint is withdrawn; the web server runs on for {} ms", delay);
-            CompletableFuture.delayedExecutor(delay, TimeUnit.MILLISECONDS).execute(callback);
+            scheduler.schedule(callback, delay);
         }
+    }
+
+    @Override
+    public void destroy() {
+        scheduler.stop();
     }
 
     private boolean isAlone() {

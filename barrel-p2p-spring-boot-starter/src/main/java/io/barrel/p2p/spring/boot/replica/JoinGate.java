@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.replica;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.concurrent.JoinableThreads;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.spring.boot.health.Readiness;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.SpringApplication.AbandonedRunException;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -15,7 +17,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Keeps an application unready while the contacts of its new node refuse it, so that a rollout stops instead of splitting the cluster. The
  * start waits only for their first answer; after a refusal it ends as usual, and a thread makes the application ready later.
  */
-final class JoinGate {
+final class JoinGate implements DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(JoinGate.class);
 
@@ -27,6 +29,7 @@ final class JoinGate {
     private final ConfigurableApplicationContext own;
 
     private final AtomicBoolean watching = new AtomicBoolean();
+    private final JoinableThreads watcher = JoinableThreads.daemons("barrel-p2p-readiness");
 
     JoinGate(BarrelP2p node, Readiness readiness, ConfigurableApplicationContext own) {
         this.node = node;
@@ -74,10 +77,14 @@ final class JoinGate {
     void afterReady() {
         if (readiness.isHeld() && !watching.getAndSet(true)) {
             readiness.publishHold();
-            Thread thread = new Thread(this::watch, "barrel-p2p-readiness");
-            thread.setDaemon(true);
-            thread.start();
+            watcher.newThread(this::watch).start();
         }
+    }
+
+    /** The thread ends within a step after the context was closed. */
+    @Override
+    public void destroy() {
+        watcher.join(10 * STEP.toMillis());
     }
 
     private void watch() {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.support;
 
+import io.barrel.p2p.concurrent.DelayScheduler;
 import io.barrel.p2p.spring.boot.support.OptionProperty.Match;
 import io.barrel.p2p.text.ShownText;
 import java.time.Duration;
@@ -13,13 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -38,7 +38,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
  *
  * @param <T> a record with one component of a simple type for each option
  */
-public final class NamedOptions<T extends Record> implements ApplicationListener<ApplicationReadyEvent> {
+public final class NamedOptions<T extends Record>
+        implements ApplicationListener<ApplicationReadyEvent>, DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(NamedOptions.class);
 
@@ -60,6 +61,7 @@ public final class NamedOptions<T extends Record> implements ApplicationListener
     private final Map<OptionProperty, String> applied = new HashMap<>();
 
     private final Set<String> warned = new HashSet<>();
+    private final DelayScheduler scheduler = new DelayScheduler("barrel-p2p-options");
     private volatile boolean ready;
     private boolean checked;
 
@@ -208,16 +210,23 @@ public final class NamedOptions<T extends Record> implements ApplicationListener
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // the task only logs
     public void onApplicationEvent(ApplicationReadyEvent event) {
         if (!ready && !isEmpty()) {
-            CompletableFuture.delayedExecutor(FIRST_USE.toMillis(), TimeUnit.MILLISECONDS)
-                    .execute(() -> {
+            scheduler.schedule(
+                    () -> {
                         if (event.getApplicationContext().isActive()) {
                             warnOfUnused(existing.get());
                         }
-                    });
+                    },
+                    FIRST_USE.toMillis());
         }
         ready = true;
+    }
+
+    @Override
+    public void destroy() {
+        scheduler.stop();
     }
 
     /** One warning for each name in the properties that nothing has, and one more if the spelling becomes known later. */
