@@ -24,6 +24,7 @@ final class JoinReport {
     private final NodeId self;
     private final Loop loop;
     private final Supplier<ContactAttempts> attempts;
+    private final String advice;
     private long since;
     private long pause;
     private boolean peersLeft;
@@ -34,8 +35,10 @@ final class JoinReport {
      * Logs nothing before {@link #follow}.
      *
      * @param attempts the results of the contacts tried last
+     * @param advice what to add if there was no contact at all
      */
-    JoinReport(NodeId self, Loop loop, Supplier<ContactAttempts> attempts) {
+    JoinReport(NodeId self, Loop loop, Supplier<ContactAttempts> attempts, String advice) {
+        this.advice = advice;
         this.self = self;
         this.loop = loop;
         this.attempts = attempts;
@@ -70,10 +73,7 @@ final class JoinReport {
         } else if (pause == FIRST) {
             log.atInfo()
                     .addKeyValue("node", self)
-                    .log(
-                            "{} knows no other node and waits to be joined; barrel.p2p.contact-nodes or"
-                                    + " barrel.p2p.discovery.dir would let it find others",
-                            self);
+                    .log("{} knows no other node and waits to be joined; {}", self, advice);
         }
         pause = Math.min(GROWTH * pause, LONGEST);
         next = loop.schedule(this::tell, pause);

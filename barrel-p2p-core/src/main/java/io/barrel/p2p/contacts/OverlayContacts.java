@@ -67,6 +67,7 @@ public final class OverlayContacts {
      * Looks for no contact yet.
      *
      * @param source where contacts come from
+     * @param adviceWhenAlone what to log if the source has no contact at all
      * @param membership only read here
      * @param feed passes inputs to membership, on the loop
      * @param exhausted is told when all contacts were tried in vain
@@ -75,6 +76,7 @@ public final class OverlayContacts {
             NodeId self,
             Loop loop,
             ContactFinder.Source source,
+            String adviceWhenAlone,
             ContactFinder finder,
             HyParView membership,
             Roster roster,
@@ -88,7 +90,7 @@ public final class OverlayContacts {
         this.membership = membership;
         this.roster = roster;
         this.feed = feed;
-        this.report = new JoinReport(self, loop, () -> last.isEmpty() ? current : last);
+        this.report = new JoinReport(self, loop, () -> last.isEmpty() ? current : last, adviceWhenAlone);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -104,6 +105,28 @@ public final class DiscoveryChain {
     public boolean hasDirectoryOutside(Path dataDir) {
         return backends.stream()
                 .anyMatch(turns -> turns.backend() instanceof FileDiscovery files && !files.isWithin(dataDir));
+    }
+
+    /**
+     * What to tell the operator of a node that has found no contact, as a clause: where it has looked, or if nothing is
+     * configured, which settings would help.
+     */
+    public String adviceWhenAlone(Path dataDir) {
+        Path byDefault = dataDir.resolve("discovery").toAbsolutePath().normalize();
+        Set<String> configured = new LinkedHashSet<>();
+        for (Turns turns : backends) {
+            if (!(turns.backend() instanceof FileDiscovery files)) {
+                configured.add("the backend '" + turns.backend().name() + "'");
+            } else if (!files.directory().equals(byDefault)) {
+                configured.add("the directory " + files.directory());
+            }
+        }
+        if (!configured.isEmpty()) {
+            return "it goes on looking in " + String.join(" and ", configured);
+        }
+        // Without the file backend, discovery.dir has no effect.
+        return "barrel.p2p.contact-nodes" + (backends.isEmpty() ? "" : " or barrel.p2p.discovery.dir")
+                + " would let it find others";
     }
 
     private void overflow() {

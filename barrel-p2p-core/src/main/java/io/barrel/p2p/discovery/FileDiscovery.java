@@ -69,11 +69,12 @@ public final class FileDiscovery extends GradualDiscovery {
         return "file";
     }
 
+    Path directory() {
+        return directory.toAbsolutePath().normalize();
+    }
+
     boolean isWithin(Path parent) {
-        return directory
-                .toAbsolutePath()
-                .normalize()
-                .startsWith(parent.toAbsolutePath().normalize());
+        return directory().startsWith(parent.toAbsolutePath().normalize());
     }
 
     /**

@@ -138,6 +138,7 @@ public final class NodeEngine
                         runtime.clock(),
                         parts::self,
                         parts.discovery()::contacts,
+                        parts.discovery().adviceWhenAlone(parts.data().path()),
                         threads.discovery,
                         parts.statistics(),
                         this::heard,

@@ -99,6 +99,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
                 self(),
                 loop,
                 parts.contacts(),
+                parts.adviceWhenAlone(),
                 new ContactFinder(
                         parts.self(),
                         loop,

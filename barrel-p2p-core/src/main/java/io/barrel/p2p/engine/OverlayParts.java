@@ -38,6 +38,7 @@ import java.util.random.RandomGenerator;
  * @param clock the wall clock
  * @param self the node and its current advertised address
  * @param contacts where contacts come from
+ * @param adviceWhenAlone what to log if there is no contact at all
  * @param worker runs look-ups, which may block
  * @param statistics the counts of the node
  * @param events takes events, in order, without blocking
@@ -65,6 +66,7 @@ record OverlayParts(
         Clock clock,
         Supplier<Peer> self,
         ContactFinder.Source contacts,
+        String adviceWhenAlone,
         ExecutorService worker,
         NodeStatistics statistics,
         Consumer<NodeEvent> events,

@@ -10,6 +10,7 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +41,22 @@ class DiscoveryChainTests {
 
         assertThat(chain.contacts()).containsExactly(contact(3), contact(1), contact(2));
         assertThat(chain.backends()).containsExactly("first", "second");
+    }
+
+    @Test
+    void loneNodeIsOnlyAdvisedSettingsThatAreMissingAndWouldHelp() {
+        Path data = Path.of("data");
+        Path shared = Path.of("shared").toAbsolutePath();
+        FileDiscovery own = new FileDiscovery(data.resolve("discovery"));
+
+        assertThat(new DiscoveryChain(List.of(own)).adviceWhenAlone(data))
+                .isEqualTo("barrel.p2p.contact-nodes or barrel.p2p.discovery.dir would let it find others");
+        assertThat(new DiscoveryChain(List.of()).adviceWhenAlone(data))
+                .isEqualTo("barrel.p2p.contact-nodes would let it find others");
+        assertThat(new DiscoveryChain(List.of(new FileDiscovery(shared))).adviceWhenAlone(data))
+                .isEqualTo("it goes on looking in the directory " + shared);
+        assertThat(new DiscoveryChain(List.of(first, own)).adviceWhenAlone(data))
+                .isEqualTo("it goes on looking in the backend 'first'");
     }
 
     @Test
