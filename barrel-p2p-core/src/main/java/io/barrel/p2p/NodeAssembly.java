@@ -12,9 +12,11 @@ import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.discovery.DiscoveryChain;
 import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.disk.DataDirectory;
+import io.barrel.p2p.disk.NettyDirectory;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.engine.BoundTransport;
 import io.barrel.p2p.engine.DerivedName;
+import io.barrel.p2p.engine.JavaModules;
 import io.barrel.p2p.engine.NodeEngine;
 import io.barrel.p2p.engine.NodeParts;
 import io.barrel.p2p.engine.NodeRuntime;
@@ -112,12 +114,14 @@ final class NodeAssembly {
     }
 
     NodeEngine start() {
+        JavaModules.require(config.tls().source() == null);
         DiscoveryChain discovery = discovery();
         warnOfCookies();
         DataDirectory data = DataDirectory.open(config.dataDir());
         EntryStore store = runtime.store(config.dataDir());
         BoundTransport bound = null;
         try {
+            NettyDirectory.choose(config.dataDir());
             NodeKeys keys = NodeKeys.open(
                     keyDir(),
                     certDir(),

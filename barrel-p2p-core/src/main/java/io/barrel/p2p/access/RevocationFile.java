@@ -1,5 +1,6 @@
 package io.barrel.p2p.access;
 
+import io.barrel.p2p.disk.LaterFormat;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
@@ -31,15 +32,23 @@ public final class RevocationFile {
      * @throws NodeStartException {@code UNREADABLE_FILE} if it cannot be read, is damaged, or is of another cluster
      */
     public void load(RevocationBook book) {
+        files.read(file, RevocationFileCodec.MAX_BYTES).ifPresent(content -> load(content, book));
+    }
+
+    private void load(byte[] content, RevocationBook book) {
+        String cluster = book.cluster();
         try {
-            files.read(file, RevocationFileCodec.MAX_BYTES)
-                    .ifPresent(content -> RevocationFileCodec.decode(content, book));
+            cluster = RevocationFileCodec.cluster(LaterFormat.refuse(file, content, RevocationFileCodec.FIRST_LINE));
+            RevocationFileCodec.decode(content, book);
         } catch (MalformedInputException e) {
             throw new NodeStartException(
                     Kind.UNREADABLE_FILE,
                     "The file " + file + " cannot be used: " + e.getMessage() + ".",
-                    "Restore it from a backup, or set cluster-name back; or move it away: other nodes send the"
-                            + " revocations of revokers again, but those issued only on this node are lost.",
+                    cluster.equals(book.cluster())
+                            ? "Restore it from a backup; or move it away: other nodes send the revocations of"
+                                    + " revokers again, but those issued only on this node are lost."
+                            : "Set cluster-name back. To change the cluster on purpose, start with a copy of the"
+                                    + " directory without this file, and revoke those nodes again.",
                     e);
         }
     }

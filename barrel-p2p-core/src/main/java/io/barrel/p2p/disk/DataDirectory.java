@@ -2,7 +2,6 @@ package io.barrel.p2p.disk;
 
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.clock.TimeText;
-import io.barrel.p2p.error.FileProblem;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
 import io.barrel.p2p.text.WrittenText;
@@ -67,6 +66,7 @@ public final class DataDirectory implements AutoCloseable {
         boolean opened = false;
         try {
             directory.state = directory.readState();
+            NativeDirectory.clean(path);
             opened = true;
             return directory;
         } finally {
@@ -259,22 +259,19 @@ public final class DataDirectory implements AutoCloseable {
             return null;
         }
         try {
-            return WrittenText.decode(SecureFiles.readBounded(file, MAX_BYTES));
+            return WrittenText.decode(
+                    LaterFormat.refuse(file, SecureFiles.readBounded(file, MAX_BYTES), NodeStateFile.HEADER));
         } catch (IOException e) {
-            throw damaged(file, FileProblem.reason(e), e);
+            throw SecureFiles.unreadable(file, e);
         } catch (MalformedInputException e) {
             throw damaged(file, e);
         }
     }
 
     private static NodeStartException damaged(Path file, MalformedInputException cause) {
-        return damaged(file, cause.getMessage(), cause);
-    }
-
-    private static NodeStartException damaged(Path file, @Nullable String problem, Exception cause) {
         return new NodeStartException(
                 Kind.UNREADABLE_FILE,
-                "The file " + file + " cannot be read: " + problem + ".",
+                "The file " + file + " cannot be read: " + cause.getMessage() + ".",
                 "Restore it from a backup, or delete it if this node may start as a new one.",
                 cause);
     }

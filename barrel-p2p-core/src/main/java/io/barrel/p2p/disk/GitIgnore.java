@@ -31,6 +31,8 @@ final class GitIgnore {
             "keys",
             "quic",
             "discovery",
+            "store",
+            NativeDirectory.NAME,
             "node.key",
             "node.pub",
             "node.crt",

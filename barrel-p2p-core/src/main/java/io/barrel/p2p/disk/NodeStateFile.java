@@ -21,7 +21,7 @@ import java.util.List;
  */
 record NodeStateFile(NodeId name, long incarnation, long highWater) {
 
-    private static final String HEADER = "barrel-p2p state 1";
+    static final String HEADER = "barrel-p2p state 1";
     private static final String NAME = "name ";
     private static final String INCARNATION = "incarnation ";
     private static final String HLC = "hlc ";

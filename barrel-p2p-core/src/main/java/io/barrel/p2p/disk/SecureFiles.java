@@ -5,6 +5,7 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -211,12 +212,23 @@ public final class SecureFiles {
         try {
             return Optional.of(readBounded(file, maxBytes));
         } catch (IOException e) {
-            throw new NodeStartException(
-                    Kind.UNREADABLE_FILE,
-                    "The file " + file + " cannot be read: " + FileProblem.reason(e) + ".",
-                    "Make it readable for the user the node runs as, or restore it from a backup.",
-                    e);
+            throw unreadable(file, e);
         }
+    }
+
+    /** The failure for a file whose content is not known. Unless it is too large, it may be sound. */
+    static NodeStartException unreadable(Path file, IOException cause) {
+        String remedy = "Check its disk, and that it is a plain file.";
+        if (cause instanceof AccessDeniedException) {
+            remedy = "Make it readable for the user the node runs as.";
+        } else if (cause instanceof TooLargeException) {
+            remedy = "No node writes such a file: restore it from a backup.";
+        }
+        return new NodeStartException(
+                Kind.UNREADABLE_FILE,
+                "The file " + file + " cannot be read: " + FileProblem.reason(cause) + ".",
+                remedy,
+                cause);
     }
 
     /**
@@ -341,9 +353,18 @@ public final class SecureFiles {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(maxBytes + 1);
             if (content.length > maxBytes) {
-                throw new FileSystemException(file.toString(), null, "it holds more than " + maxBytes + " bytes");
+                throw new TooLargeException(file, maxBytes);
             }
             return content;
+        }
+    }
+
+    private static final class TooLargeException extends FileSystemException {
+
+        private static final long serialVersionUID = 1L;
+
+        TooLargeException(Path file, int maxBytes) {
+            super(file.toString(), null, "it holds more than " + maxBytes + " bytes");
         }
     }
 

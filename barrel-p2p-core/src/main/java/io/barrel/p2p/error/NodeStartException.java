@@ -46,9 +46,11 @@ public final class NodeStartException extends RuntimeException {
         DATA_DIRECTORY_LOCKED,
         /** A public key does not belong to its private key. */
         KEY_PAIR_MISMATCH,
-        /** A key, certificate or state file is damaged. */
+        /** A key, certificate or state file is damaged, cannot be opened, or is of a later version. */
         UNREADABLE_FILE,
-        /** The native QUIC library is missing for this platform. */
-        NATIVE_LIBRARY_MISSING
+        /** The native library of QUIC or of SQLite is missing for this platform, or cannot be loaded. */
+        NATIVE_LIBRARY_MISSING,
+        /** The Java runtime lacks a module, or the version of Spring Boot is not supported. */
+        UNSUPPORTED_RUNTIME
     }
 }

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RevocationFileCodec {
 
-    private static final byte[] HEADER = "barrel-p2p revocations 1\n".getBytes(StandardCharsets.US_ASCII);
+    /** The first line of the file. */
+    public static final String FIRST_LINE = "barrel-p2p revocations 1";
+
+    private static final byte[] HEADER = (FIRST_LINE + "\n").getBytes(StandardCharsets.US_ASCII);
     private static final int DIGEST = 32;
 
     /** The size of a revocation in the file without its value: key, version, lift, and their tags. */
@@ -45,6 +48,15 @@ public final class RevocationFileCodec {
         System.arraycopy(sha256(rest), 0, bytes, HEADER.length, DIGEST);
         System.arraycopy(rest, 0, bytes, HEADER.length + DIGEST, rest.length);
         return bytes;
+    }
+
+    /**
+     * The name of the cluster that a file belongs to.
+     *
+     * @throws MalformedInputException if the file is damaged
+     */
+    public static String cluster(byte[] content) {
+        return parse(content).getCluster();
     }
 
     /**

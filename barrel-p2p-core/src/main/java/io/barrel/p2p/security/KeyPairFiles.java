@@ -1,5 +1,6 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.disk.LaterFormat;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.error.FileProblem;
 import io.barrel.p2p.error.NodeStartException;
@@ -278,7 +279,7 @@ final class KeyPairFiles {
 
     private RotationJournal parse(byte[] content) {
         try {
-            return RotationJournal.parse(content);
+            return RotationJournal.parse(LaterFormat.refuse(journal, content, RotationJournal.HEADER));
         } catch (MalformedInputException e) {
             throw new NodeStartException(
                     Kind.UNREADABLE_FILE,

@@ -1,5 +1,6 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.disk.LaterFormat;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.error.FileProblem;
 import io.barrel.p2p.error.NodeStartException;
@@ -260,7 +261,8 @@ final class PinDirectory {
             Map<String, Entry> entries = new HashMap<>();
             byte[] content = files.read(index, maxIndexBytes).orElse(null);
             if (content != null) {
-                TrustIndex.parse(content).forEach(entry -> entries.put(entry.file(), entry));
+                TrustIndex.parse(LaterFormat.refuse(index, content, TrustIndex.HEADER))
+                        .forEach(entry -> entries.put(entry.file(), entry));
                 indexLength = TrustIndex.isWhole(content) ? content.length : -1;
             }
             return entries;

@@ -18,8 +18,9 @@ record RotationJournal(String secret, String open, @Nullable String backup) {
     /** The most bytes a journal has. */
     static final int MAX_BYTES = 512;
 
-    private static final Pattern FORM = Pattern.compile("""
-            barrel-p2p rotation 1
+    static final String HEADER = "barrel-p2p rotation 1";
+
+    private static final Pattern FORM = Pattern.compile(HEADER + "\n" + """
             private ([0-9a-f]{64})
             public ([0-9a-f]{64})
             backup (-|[0-9TZ-]{1,64})
@@ -28,11 +29,11 @@ record RotationJournal(String secret, String open, @Nullable String backup) {
 
     byte[] encode() {
         String text = """
-                barrel-p2p rotation 1
+                %s
                 private %s
                 public %s
                 backup %s
-                """.formatted(secret, open, backup == null ? NONE : backup);
+                """.formatted(HEADER, secret, open, backup == null ? NONE : backup);
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.disk.LaterFormat;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.error.FileProblem;
 import io.barrel.p2p.error.NodeStartException;
@@ -40,7 +41,9 @@ final class SuccessionFile {
             if (files.delete(SecureFiles.sibling(file, SecureFiles.TEMPORARY))) {
                 files.forceDirectory(file);
             }
-            return files.read(file, MAX_BYTES).map(SuccessionFile::parse).orElse(SuccessionChain.NONE);
+            return files.read(file, MAX_BYTES)
+                    .map(content -> parse(LaterFormat.refuse(file, content, HEADER)))
+                    .orElse(SuccessionChain.NONE);
         } catch (MalformedInputException e) {
             throw new NodeStartException(
                     Kind.UNREADABLE_FILE,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrustIndex {
 
-    private static final String HEADER = "barrel-p2p trust index 2";
+    static final String HEADER = "barrel-p2p trust index 2";
     private static final String NONE = "-";
     private static final int FIELDS = 8;
     /** Above any line that is written: two names, three times, a source and fingerprints. */

@@ -80,7 +80,7 @@ final class Database implements AutoCloseable {
     /** Opens a file, which may be empty. */
     static Database open(Path file) throws SQLException {
         return open(
-                file.toUri().toString(),
+                uri(file),
                 SETTINGS,
                 "PRAGMA journal_mode=WAL",
                 "PRAGMA wal_autocheckpoint=" + LOG_BYTES / PAGE_BYTES,
@@ -89,7 +89,7 @@ final class Database implements AutoCloseable {
 
     /** Opens an empty file that is deleted if it cannot be completed, so it needs no log. */
     static Database openStaged(Path file) throws SQLException {
-        return open(file.toUri().toString(), SETTINGS, "PRAGMA journal_mode=OFF");
+        return open(uri(file), SETTINGS, "PRAGMA journal_mode=OFF");
     }
 
     /** Opens a file that nobody writes, without changing it. It may be truncated. */
@@ -97,8 +97,21 @@ final class Database implements AutoCloseable {
         // An immutable file is read without its log, which only a damaged one still has.
         boolean hasLog = SecureFiles.sibling(file, "-wal").toFile().length() > 0;
         return open(
-                file.toUri() + (hasLog ? "" : "?immutable=1"),
+                uri(file) + (hasLog ? "" : "?immutable=1"),
                 List.of("PRAGMA locking_mode=EXCLUSIVE", "PRAGMA writable_schema=ON", "PRAGMA query_only=ON"));
+    }
+
+    /** Loads SQLite, and returns the name under which it finds a file. */
+    private static String uri(Path file) {
+        SqliteLibrary.require(file);
+        return file.toUri().toString();
+    }
+
+    /** The version of the native library, such as {@code 3.53.4}. */
+    static String sqliteVersion() throws SQLException {
+        try (Database none = open(":memory:", List.of())) {
+            return String.valueOf(none.ask("SELECT sqlite_version()"));
+        }
     }
 
     /** Takes a URI, because SQLite takes parameters after a question mark. */

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The entries of a database that could be read, and whether others could not. Costs one reference for each entry. Of
@@ -23,10 +24,18 @@ final class Rows {
     /** SQLite's code for a full disk. */
     static final int FULL = 13;
 
+    /** SQLite's code for a file that another connection has locked. */
+    static final int BUSY = 5;
+
+    private static final int ERROR = 1;
     private static final int CORRUPT = 11;
 
-    /** SQLite's codes for a damaged file: it lacks tables, is corrupt, has another format, or is no database. */
-    private static final Set<Integer> DAMAGE = Set.of(1, CORRUPT, 24, 26);
+    /** SQLite's codes for a damaged file: it is corrupt, has another format, or is no database. */
+    private static final Set<Integer> DAMAGE = Set.of(CORRUPT, 24, 26);
+
+    /** Of the failures with the generic code, those that show a damaged header or schema. */
+    private static final Pattern DAMAGED_SCHEMA =
+            Pattern.compile("no such (table|column)|has no column|unsupported file format");
 
     private static final Comparator<ReplicaEntry> BY_KEY =
             Comparator.comparing(ReplicaEntry::key, ByteString.unsignedLexicographicalComparator());
@@ -45,7 +54,9 @@ final class Rows {
 
     /** Whether a failure means that the file is damaged, and not that it cannot be used now. */
     static boolean isDamage(SQLException failure) {
-        return DAMAGE.contains(failure.getErrorCode());
+        return failure.getErrorCode() == ERROR
+                ? DAMAGED_SCHEMA.matcher(String.valueOf(failure.getMessage())).find()
+                : DAMAGE.contains(failure.getErrorCode());
     }
 
     /** Creates a failure that counts as damage. */

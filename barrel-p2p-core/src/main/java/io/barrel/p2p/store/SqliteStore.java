@@ -9,6 +9,7 @@ import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException.Reason;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,11 @@ public final class SqliteStore implements EntryStore {
 
     /** The name of the file. */
     public static final String FILE = "coordination.db";
+
+    /** Where the header of a SQLite file has its "write version", and the greatest one that SQLite writes. */
+    private static final int WRITE_VERSION_OFFSET = 18;
+
+    private static final int MAX_WRITE_VERSION = 2;
 
     private static final Logger log = LoggerFactory.getLogger(SqliteStore.class);
 
@@ -109,14 +116,20 @@ public final class SqliteStore implements EntryStore {
         if (isFull(cause)) {
             return new NodeStartException(Kind.UNREADABLE_FILE, problem + "its disk is full.", FullDisk.REMEDY, cause);
         }
-        String remedy = Files.isReadable(file) && Files.isWritable(file)
-                ? "Look at its disk"
-                : "Make it readable and writable for the user the node runs as";
         return new NodeStartException(
-                Kind.UNREADABLE_FILE,
-                problem + cause.getMessage() + ".",
-                remedy + ", or move it away: other nodes send the entries that they have.",
-                cause);
+                Kind.UNREADABLE_FILE, problem + FileProblem.of(cause) + ".", remedy(cause), cause);
+    }
+
+    /** The file may be sound, and the only copy of its entries: no remedy gives it up. */
+    private String remedy(Exception cause) {
+        if (cause instanceof SQLException failure && failure.getErrorCode() == Rows.BUSY) {
+            return "End the process that has it open, such as a SQLite client.";
+        }
+        boolean accessible = Stream.of(directory, file, SecureFiles.sibling(file, "-wal"))
+                .allMatch(path -> Files.notExists(path) || (Files.isReadable(path) && Files.isWritable(path)));
+        return accessible
+                ? "Check its disk, then start the node again."
+                : "Make " + directory + " and its files readable and writable for the user the node runs as.";
     }
 
     private boolean isFull(Exception cause) {
@@ -206,6 +219,8 @@ public final class SqliteStore implements EntryStore {
             return database;
         }
         if (Files.notExists(file)) {
+            // An empty file would make the next start depend on SQLite.
+            SqliteLibrary.require(file);
             files.openDirectory(directory);
             files.stage(file, new byte[0]);
             files.forceDirectory(file);
@@ -239,9 +254,7 @@ public final class SqliteStore implements EntryStore {
                     Kind.UNREADABLE_FILE,
                     "The file " + file + " was written by version " + writer + ", and version " + software
                             + " cannot read it.",
-                    "Start version " + writer
-                            + " or a later one, or move the file away: other nodes send the entries that"
-                            + " they have.",
+                    "Start version " + writer + " or a later one.",
                     null);
         }
         if (format < latest) {
@@ -286,7 +299,7 @@ public final class SqliteStore implements EntryStore {
         } catch (IOException e) {
             throw failure(FileProblem.of(e), e);
         } catch (NodeStartException e) {
-            throw failure(e.getMessage() + " " + e.remedy(), e);
+            throw StoreFiles.failure(file, e);
         } catch (RuntimeException | Error e) {
             // A part of the changes must not become part of the next transaction.
             close();
@@ -304,7 +317,7 @@ public final class SqliteStore implements EntryStore {
         } catch (IOException e) {
             throw failure(FileProblem.of(e), e);
         } catch (NodeStartException e) {
-            throw failure(e.getMessage() + " " + e.remedy(), e);
+            throw StoreFiles.failure(file, e);
         }
     }
 
@@ -335,9 +348,18 @@ public final class SqliteStore implements EntryStore {
         }
     }
 
-    /** SQLite also reports a file as read-only if its header is damaged. */
+    /** SQLite also reports a file as read-only if its header is damaged. The file must be closed. */
     private boolean isDamage(SQLException failure) {
-        return Rows.isDamage(failure) || (failure.getErrorCode() == Rows.READ_ONLY && Files.isWritable(file));
+        return Rows.isDamage(failure) || (failure.getErrorCode() == Rows.READ_ONLY && headerForbidsWrites());
+    }
+
+    private boolean headerForbidsWrites() {
+        try (InputStream header = Files.newInputStream(file)) {
+            header.skipNBytes(WRITE_VERSION_OFFSET);
+            return header.read() > MAX_WRITE_VERSION;
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private boolean mend(SQLException damage) {

@@ -3,6 +3,7 @@ package io.barrel.p2p.store;
 import io.barrel.p2p.disk.FullDisk;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.error.FileProblem;
+import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException.Reason;
@@ -62,6 +63,8 @@ public final class StoreFiles {
                 return false;
             }
             throw new IOException(e.getMessage(), e);
+        } catch (NodeStartException e) {
+            throw new IOException(e.getMessage() + " " + e.remedy(), e);
         }
     }
 
@@ -73,17 +76,21 @@ public final class StoreFiles {
     public static void write(Path file, String software, Map<String, List<ReplicaEntry>> entries) {
         try {
             StagedFile.write(new SecureFiles(), file, StagedFile.store(software, changes(entries, true)));
-        } catch (SQLException | IOException e) {
+        } catch (SQLException | IOException | NodeStartException e) {
             throw failure(file, e);
         }
     }
 
-    /** Says why a file beside the store could not be written. */
+    /** Says why a file in the store's directory could not be written. */
     public static StoreException failure(Path file, Exception cause) {
-        return isFull(cause, file)
-                ? new StoreException(
-                        Reason.DISK_FULL, file + " cannot be written: its disk is full. Free some space.", cause)
-                : new StoreException(Reason.FAILED, file + " cannot be written: " + FileProblem.of(cause) + ".", cause);
+        String problem = file + " cannot be written: ";
+        if (isFull(cause, file)) {
+            return new StoreException(Reason.DISK_FULL, problem + "its disk is full. Free some space.", cause);
+        }
+        String reason = cause instanceof NodeStartException explained
+                ? explained.getMessage() + " " + explained.remedy()
+                : FileProblem.of(cause) + ".";
+        return new StoreException(Reason.FAILED, problem + reason, cause);
     }
 
     /** Whether the disk of a file is the cause of a failure because it is full. */

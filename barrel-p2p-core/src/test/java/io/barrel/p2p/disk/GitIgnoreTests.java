@@ -36,6 +36,14 @@ class GitIgnoreTests {
     }
 
     @Test
+    void dataDirectoryWithAStoreAndNativeLibrariesIsLeftOutToo() throws IOException {
+        Files.createDirectory(data.resolve("store"));
+        Files.createDirectory(data.resolve("native"));
+        GitIgnore.write(data, List.of(keys));
+        assertThat(data.resolve(".gitignore")).hasContent("*\n");
+    }
+
+    @Test
     void directoryWithOtherPeoplesFilesIsLeftAloneButItsKeysAreNot() throws IOException {
         Files.createFile(data.resolve("products.csv"));
         GitIgnore.write(data, List.of(keys));

@@ -135,7 +135,7 @@ class SqliteStoreTests {
         assertThatExceptionOfType(NodeStartException.class)
                 .isThrownBy(this::read)
                 .withMessageContaining("version 7.0")
-                .satisfies(e -> assertThat(e.remedy()).contains("7.0"));
+                .satisfies(e -> assertThat(e.remedy()).isEqualTo("Start version 7.0 or a later one."));
         assertThat(file()).exists();
     }
 
@@ -194,6 +194,33 @@ class SqliteStoreTests {
         assertThat(store.write(List.of(keep("b", 1, "one")))).isTrue();
         store.close();
         assertThat(read().entries().get(PART)).containsExactly(entry("b", 1, "one"));
+    }
+
+    @Test
+    void genericErrorIsDamageOnlyIfItIsAboutTheSchema() throws SQLException {
+        write(keep("a", 1, "one"));
+        try (Database database = Database.open(file())) {
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> database.run("COMMIT"))
+                    .matches(failure -> !Rows.isDamage(failure));
+            assertThatExceptionOfType(SQLException.class)
+                    .isThrownBy(() -> database.run("SELECT * FROM gone"))
+                    .matches(Rows::isDamage);
+        }
+    }
+
+    @Test
+    void fileWhoseHeaderForbidsWritesIsSetAside() throws IOException {
+        write(keep("a", 1, "one"));
+        try (RandomAccessFile header = new RandomAccessFile(file().toFile(), "rw")) {
+            header.seek(18);
+            header.write(77);
+        }
+        SqliteStore store = store();
+        store.load();
+
+        assertThat(store.write(List.of(keep("b", 1, "one")))).isFalse();
+        assertThat(files()).contains("damaged-20260102T030405Z.db");
     }
 
     @Test

@@ -1,15 +1,33 @@
 package io.barrel.p2p.transport.quic;
 
+import io.barrel.p2p.disk.NativeDirectory;
+import io.barrel.p2p.disk.NettyDirectory;
 import io.barrel.p2p.error.NodeStartException;
 import io.netty.incubator.codec.quic.Quic;
+import io.netty.util.internal.PlatformDependent;
+import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** The native QUIC library. Netty copies it into a temporary directory and runs it from there. */
+/** The native QUIC library, and why it cannot be loaded. Netty unpacks it into the {@link NettyDirectory}. */
 final class NativeLibrary {
 
-    private static final String DIRECTORY = "io.netty.native.workdir";
+    private static final String ARTIFACT = "netty-incubator-codec-native-quic";
+
+    private static final Set<String> CLASSIFIERS =
+            Set.of("linux-x86_64", "linux-aarch_64", "osx-x86_64", "osx-aarch_64", "windows-x86_64");
+
+    /** The file of musl, as Alpine and as Debian name it. */
+    private static final Pattern MUSL = Pattern.compile("/(ld-musl-[^/]+|[^/]+-musl[^/]*/libc\\.so)$");
+
+    private static final int MAX_CAUSES = 16;
 
     private NativeLibrary() {}
 
@@ -19,42 +37,75 @@ final class NativeLibrary {
      * @throws NodeStartException naming what keeps it from being loaded
      */
     static void require() {
-        if (Quic.isAvailable()) {
-            return;
-        }
-        Path directory = Path.of(System.getProperty(DIRECTORY, System.getProperty("java.io.tmpdir")));
-        String remedy = "Start Java with -D" + DIRECTORY
-                + "=<a directory in which the node may write and execute>, or let it do so in " + directory
-                + " (Docker: --tmpfs " + directory + ":exec).";
-        try {
-            if (!allowsExecution(directory)) {
-                throw missing(
-                        "The directory " + directory
-                                + " forbids execution (noexec), so the native QUIC library cannot run.",
-                        remedy);
-            }
-        } catch (IOException e) {
-            throw missing("The native QUIC library cannot be copied to " + directory + ": " + e + ".", remedy);
-        }
-        throw missing(
-                "There is no native QUIC library for " + System.getProperty("os.name") + " on "
-                        + System.getProperty("os.arch") + ".",
-                "Run on a supported platform, and make sure that netty-incubator-codec-native-quic with its classifier is on"
-                        + " the class path.");
-    }
-
-    private static boolean allowsExecution(Path directory) throws IOException {
-        Path probe = Files.createTempFile(directory, "barrel-p2p", ".so");
-        try {
-            // On such a file system the answer is no, whatever the mode says.
-            return !probe.toFile().setExecutable(true) || Files.isExecutable(probe);
-        } finally {
-            Files.delete(probe);
+        if (!Quic.isAvailable()) {
+            throw explain(
+                    Quic.unavailabilityCause(),
+                    PlatformDependent.normalizedOs() + "-" + PlatformDependent.normalizedArch(),
+                    usesMusl(Path.of("/proc/self/maps")),
+                    NettyDirectory.problem());
         }
     }
 
-    private static NodeStartException missing(String problem, String remedy) {
-        return new NodeStartException(
-                NodeStartException.Kind.NATIVE_LIBRARY_MISSING, problem, remedy, Quic.unavailabilityCause());
+    /**
+     * Finds the cause of a failure to load it. What no setting can mend comes first.
+     *
+     * @param platform as in the classifiers of Netty's jars
+     * @param directoryProblem why it cannot be unpacked
+     */
+    static NodeStartException explain(
+            Throwable failure, String platform, boolean musl, Optional<String> directoryProblem) {
+        Throwable root = failure;
+        for (int depth = 0; root.getCause() != null && depth < MAX_CAUSES; depth++) {
+            root = root.getCause();
+        }
+        boolean absent = root instanceof FileNotFoundException
+                && String.valueOf(root.getMessage()).startsWith("META-INF/native/");
+        if (absent && !CLASSIFIERS.contains(platform)) {
+            return missing(
+                    "There is no native QUIC library for " + platform + ".",
+                    "Run on Linux or macOS on x86-64 or ARM64, or on Windows on x86-64.",
+                    failure);
+        }
+        if (musl) {
+            return missing(
+                    "The native QUIC library needs glibc, but this Java runs on musl, as on Alpine Linux.",
+                    "Use an image with glibc, such as eclipse-temurin without -alpine, Debian or Ubuntu.",
+                    failure);
+        }
+        if (absent) {
+            return missing(
+                    "The native QUIC library for " + platform + " is not on the class path.",
+                    "Add " + ARTIFACT + " with the classifier " + platform
+                            + ", or run on the platform whose native libraries the build has kept.",
+                    failure);
+        }
+        if (directoryProblem.isPresent()) {
+            return missing(
+                    "The native QUIC library cannot be unpacked and run: " + directoryProblem.get() + ".",
+                    NativeDirectory.REMEDY,
+                    failure);
+        }
+        return missing(
+                "The native QUIC library for " + platform + " cannot be loaded: " + root + ".",
+                "Install the system library that this names, if any. Otherwise make sure that " + ARTIFACT
+                        + " has the version of the codec's classes, and that all of Netty has one version.",
+                failure);
+    }
+
+    /**
+     * Whether a process has loaded musl. That a host has it installed says nothing about its JVM.
+     *
+     * @param maps its memory mappings, as in proc(5); other systems have no such file
+     */
+    static boolean usesMusl(Path maps) {
+        try (Stream<String> lines = Files.lines(maps, StandardCharsets.ISO_8859_1)) {
+            return lines.anyMatch(MUSL.asPredicate());
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
+    }
+
+    private static NodeStartException missing(String problem, String remedy, Throwable cause) {
+        return new NodeStartException(NodeStartException.Kind.NATIVE_LIBRARY_MISSING, problem, remedy, cause);
     }
 }

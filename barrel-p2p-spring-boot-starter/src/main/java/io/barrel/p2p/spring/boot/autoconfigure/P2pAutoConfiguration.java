@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.disk.NettyDirectory;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.messaging.Messaging;
@@ -16,12 +17,15 @@ import io.barrel.p2p.spring.boot.leader.ClaimProperties;
 import io.barrel.p2p.spring.boot.security.SecurityConfiguration;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
@@ -45,6 +49,19 @@ public final class P2pAutoConfiguration {
     @Bean
     static ConfigurationPropertiesBindHandlerAdvisor p2pWrittenValues(Environment environment) {
         return parent -> new WrittenValues(parent, environment);
+    }
+
+    /** Runs before any other bean is created: a web server or a client may be the first to use Netty. */
+    @Bean
+    static BeanFactoryPostProcessor p2pNativeDirectory(Environment environment) {
+        return beanFactory -> NettyDirectory.choose(WrittenPath.of(
+                "data-dir",
+                Binder.get(environment)
+                        .bind(
+                                P2pProperties.PREFIX + ".data-dir",
+                                Bindable.of(String.class),
+                                new WrittenValues(BindHandler.DEFAULT, environment))
+                        .orElse(P2pProperties.DEFAULT_DATA_DIR)));
     }
 
     @Bean

@@ -32,7 +32,7 @@ public record P2pProperties(
         @DefaultValue("0.0.0.0") String bindAddress,
         @DefaultValue("0") int listenPort,
         @Nullable String advertiseAddress,
-        @DefaultValue("data") String dataDir,
+        @DefaultValue(DEFAULT_DATA_DIR) String dataDir,
         @DefaultValue List<String> contactNodes,
         @DefaultValue("barrel_p2p") String cookie,
         @DefaultValue List<String> previousCookies,
@@ -40,6 +40,8 @@ public record P2pProperties(
 
     /** The prefix of all properties. */
     public static final String PREFIX = "barrel.p2p";
+
+    static final String DEFAULT_DATA_DIR = "data";
 
     /** Takes copies of the collections. */
     public P2pProperties {

@@ -61,7 +61,7 @@ public final class WrittenPath {
                     .addKeyValue("directory", former)
                     .log(
                             "The class path has the keys of a node, in {}, and a build would package them: move the"
-                                    + " directory to {} to keep using them, or delete it",
+                                    + " directory to {} to keep using them",
                             former,
                             dataDir.toAbsolutePath());
         }
