@@ -1,0 +1,59 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.error.NodeStartException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
+import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.context.EnvironmentAware;
+import org.springframework.core.env.Environment;
+
+/**
+ * Keeps the starter's auto-configurations from being loaded on Spring Boot 3, where any of them could fail with a
+ * {@code NoClassDefFoundError}. The start fails with the version instead, unless the node is turned off. Uses only what
+ * Spring Boot 3 has, too.
+ */
+final class SpringBootVersionFilter implements AutoConfigurationImportFilter, EnvironmentAware {
+
+    private static final String OURS = "io.barrel.p2p.spring.boot.";
+
+    private final @Nullable String version;
+    private boolean enabled = true;
+
+    SpringBootVersionFilter() {
+        this(SpringBootVersion.getVersion());
+    }
+
+    /** @param version null if it is not known */
+    SpringBootVersionFilter(@Nullable String version) {
+        this.version = version;
+    }
+
+    @Override
+    public void setEnvironment(Environment environment) {
+        enabled = isSupported() || !"false".equalsIgnoreCase(environment.getProperty("barrel.p2p.enabled"));
+    }
+
+    @Override
+    public boolean[] match(@Nullable String[] candidates, AutoConfigurationMetadata metadata) {
+        boolean supported = isSupported();
+        boolean[] matches = new boolean[candidates.length];
+        for (int i = 0; i < candidates.length; i++) {
+            String candidate = candidates[i];
+            matches[i] = supported || candidate == null || !candidate.startsWith(OURS);
+            if (!matches[i] && enabled) {
+                throw new NodeStartException(
+                        NodeStartException.Kind.UNSUPPORTED_RUNTIME,
+                        "Barrel P2P needs Spring Boot 4, and this application runs on Spring Boot " + version + ".",
+                        "Upgrade to Spring Boot 4.0 or later. Until then, set barrel.p2p.enabled=false to start"
+                                + " without a node.",
+                        null);
+            }
+        }
+        return matches;
+    }
+
+    private boolean isSupported() {
+        return version == null || !version.matches("[0-3]\\..*");
+    }
+}
