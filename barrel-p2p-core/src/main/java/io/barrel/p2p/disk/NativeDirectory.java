@@ -41,7 +41,7 @@ public final class NativeDirectory {
     /** A library that unpacks native code. */
     public enum Library {
         /** QUIC and epoll, which are deleted as soon as they are loaded. */
-        NETTY("Netty", "io.netty.native.workdir", 7),
+        NETTY("Netty", "io.netty.native.workdir", 8),
         /** The store. */
         SQLITE("SQLite", "org.sqlite.tmpdir", 2);
 
