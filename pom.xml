@@ -69,6 +69,7 @@
         <!-- 2.42.0 is the last release that runs on JDK 17. -->
         <error-prone.version>2.42.0</error-prone.version>
         <nullaway.version>0.14.3</nullaway.version>
+        <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
     </properties>
 
@@ -547,7 +548,7 @@
                     <dependency>
                         <groupId>org.codehaus.mojo</groupId>
                         <artifactId>extra-enforcer-rules</artifactId>
-                        <version>1.12.1</version>
+                        <version>${extra-enforcer-rules.version}</version>
                     </dependency>
                 </dependencies>
                 <executions>
@@ -567,6 +568,18 @@
                                 </requireJavaVersion>
                                 <dependencyConvergence/>
                                 <banDuplicatePomDependencyVersions/>
+                            </rules>
+                        </configuration>
+                    </execution>
+                    <!-- Later than the other rules, because it reads the classes of the modules before. -->
+                    <execution>
+                        <id>ban-duplicate-classes</id>
+                        <phase>process-classes</phase>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
                                 <banDuplicateClasses>
                                     <scopes>
                                         <scope>compile</scope>

@@ -1,0 +1,71 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <groupId>com.example</groupId>
+    <artifactId>core-alone</artifactId>
+    <version>1</version>
+    <description>What the core brings on either QUIC codec where no bill of materials aligns the versions.</description>
+
+    <build>
+        <plugins>
+            <plugin>
+                <artifactId>maven-enforcer-plugin</artifactId>
+                <version>3.6.3</version>
+                <dependencies>
+                    <dependency>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>extra-enforcer-rules</artifactId>
+                        <version>@extra-enforcer-rules.version@</version>
+                    </dependency>
+                </dependencies>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>enforce</goal>
+                        </goals>
+                        <configuration>
+                            <rules>
+                                <banDuplicateClasses/>
+                                <bannedDependencies>
+                                    <excludes>
+                                        <exclude>io.netty:*:(,4.2)</exclude>
+                                        <exclude>com.google.protobuf</exclude>
+                                        <exclude>org.bouncycastle</exclude>
+                                    </excludes>
+                                    <includes>
+                                        <include>org.bouncycastle:bcprov-jdk18on</include>
+                                    </includes>
+                                </bannedDependencies>
+                            </rules>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
+
+    <profiles>
+        <profile>
+            <id>incubator</id>
+            <dependencies>
+                <dependency>
+                    <groupId>io.barrel.p2p</groupId>
+                    <artifactId>barrel-p2p-core</artifactId>
+                    <version>@project.version@</version>
+                </dependency>
+            </dependencies>
+        </profile>
+        <profile>
+            <id>netty</id>
+            <dependencies>
+                <dependency>
+                    <groupId>io.barrel.p2p</groupId>
+                    <artifactId>barrel-p2p-netty-quic</artifactId>
+                    <version>@project.version@</version>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
+</project>
