@@ -432,6 +432,9 @@
                                 <exclude>io.barrel.p2p.shard.ShardStatus#ShardStatus(java.lang.String,int,java.util.Map,java.util.List)</exclude>
                                 <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.BarrelP2p,java.time.Duration)</exclude>
                                 <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.leader.LeaderElection,java.util.function.Supplier,io.barrel.p2p.spring.boot.shedlock.LockTime,java.time.Duration)</exclude>
+                                <exclude>io.barrel.p2p.schedule.Occurrence#Occurrence(java.lang.String,java.lang.String,java.time.Instant,int,int,com.google.protobuf.ByteString)</exclude>
+                                <!-- Has types of Protocol Buffers, which are relocated. No documented method returns it; only StoreStatus.opened, which the node calls, takes it. -->
+                                <exclude>io.barrel.p2p.replica.ReplicaEntry</exclude>
                             </excludes>
                             <overrideCompatibilityChangeParameters>
                                 <!-- An attribute of an annotation, which japicmp takes for abstract even where it has a default. -->
