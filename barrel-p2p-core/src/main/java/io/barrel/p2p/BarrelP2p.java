@@ -9,6 +9,8 @@ import io.barrel.p2p.engine.NodeEngine;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.error.LinkageProblem;
+import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.P2pEvent;
@@ -69,6 +71,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -86,7 +89,7 @@ public final class BarrelP2p implements AutoCloseable {
     private final List<Consumer<? super PeerAddress>> addressListeners = new CopyOnWriteArrayList<>();
     private final NodeStatistics statistics = new NodeStatistics();
     private final AuthStatistics authStatistics = new AuthStatistics();
-    private final NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(BarrelP2p.class));
+    private final NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(BarrelP2p.class), this::problem);
     private final Subscribers subscribers;
     private final Handlers handlers = new Handlers();
     private final Membership membership;
@@ -112,8 +115,10 @@ public final class BarrelP2p implements AutoCloseable {
     /** Kept as it is returned, so that reads allocate nothing. */
     private volatile Optional<NodeEngine> engine = Optional.empty();
 
-    /** How often it was started. Guarded by this. */
-    private int starts;
+    private final RestartLimit restarts = new RestartLimit();
+
+    /** That of the latest start that succeeded. */
+    private volatile @Nullable Supervisor supervisor;
 
     private BarrelP2p(BarrelP2pConfig config, NodeRuntime runtime) {
         this.config = config;
@@ -174,10 +179,20 @@ public final class BarrelP2p implements AutoCloseable {
                 registry -> SharedLimit.bindTo(
                         registry,
                         limit -> running().map(node -> node.fullness(limit)).orElse(0.0)));
-        this.metrics = registry -> meters.forEach(part -> part.bindTo(registry));
+        this.metrics = registry -> {
+            try {
+                meters.forEach(part -> part.bindTo(registry));
+            } catch (LinkageError e) {
+                throw new LinkageProblem(e).toStartException();
+            }
+        };
     }
 
-    /** Creates a node with that configuration, without starting it: no file is touched and no port is opened. */
+    /**
+     * Creates a node with that configuration, without starting it: no file is touched and no port is opened.
+     *
+     * @throws NodeStartException if a library is missing or incompatible
+     */
     public static BarrelP2p create(BarrelP2pConfig config) {
         return create(config, new QuicRuntime());
     }
@@ -187,19 +202,26 @@ public final class BarrelP2p implements AutoCloseable {
      * kits.
      */
     public static BarrelP2p create(BarrelP2pConfig config, NodeRuntime runtime) {
-        return new BarrelP2p(config, runtime);
+        try {
+            return new BarrelP2p(config, runtime);
+        } catch (LinkageError e) {
+            throw new LinkageProblem(e).toStartException();
+        }
     }
 
     /**
      * Starts the node: locks the data directory, loads or creates its keys, binds the port. It joins the cluster in the
      * background. Returns at once if it runs already. Blocks for the time of some disk writes.
      *
-     * @throws io.barrel.p2p.error.NodeStartException if it cannot start; nothing stays open
+     * @throws NodeStartException if it cannot start; nothing stays open
      * @throws io.barrel.p2p.error.InvalidConfigurationException if a contact cannot be read
      */
     public synchronized void start() {
-        if (engine.isEmpty()) {
-            int start = ++starts;
+        if (engine.isPresent()) {
+            return;
+        }
+        Supervisor next = new Supervisor(this, restarts);
+        try {
             engine = Optional.of(new NodeAssembly(
                             config,
                             runtime,
@@ -213,10 +235,21 @@ public final class BarrelP2p implements AutoCloseable {
                             clients,
                             acceptor,
                             store,
-                            new OutOfMemoryRestart(() -> restart(start)))
+                            next)
                     .start());
             services.started();
             clients.started();
+            supervisor = next;
+        } catch (RuntimeException | Error e) {
+            next.close();
+            // It may run already, but without some of what the application has registered.
+            new Ending().step(() -> stop(Duration.ZERO));
+            Optional<LinkageProblem> linkage =
+                    e instanceof NodeStartException ? Optional.empty() : LinkageProblem.in(e);
+            if (linkage.isPresent()) {
+                throw linkage.get().toStartException();
+            }
+            throw e;
         }
     }
 
@@ -240,6 +273,10 @@ public final class BarrelP2p implements AutoCloseable {
         }
         NodeEngine running = engine.orElse(null);
         if (running != null) {
+            Supervisor watching = supervisor;
+            if (watching != null) {
+                watching.close();
+            }
             try {
                 Ending ending = new Ending();
                 ending.step(() -> clients.stopping(running));
@@ -255,18 +292,26 @@ public final class BarrelP2p implements AutoCloseable {
         }
     }
 
-    /** Stops and starts the node, unless it was stopped since that start. What it could not stop for want of memory is let go. */
-    private synchronized void restart(int start) {
-        if (engine.isPresent() && start == starts) {
-            new Ending().step(() -> stop(Duration.ZERO));
-            try {
-                start();
-            } catch (RuntimeException | Error e) {
-                // It may run already, but without some of what the application has registered.
-                new Ending().step(() -> stop(Duration.ZERO));
-                throw e;
-            }
-        }
+    /** Whether the node runs, and has not been stopped since the start that created this supervisor. */
+    boolean isRunOf(Supervisor of) {
+        return engine.isPresent() && of.equals(supervisor);
+    }
+
+    /** Whether the node runs, but has left the overlay. */
+    boolean hasLeft() {
+        return running().filter(NodeEngine::hasLeft).isPresent();
+    }
+
+    /**
+     * The unexpected error that has stopped this node; empty if there was none since its latest start.
+     *
+     * <p>After such an error in its own work, a node stops as by {@code stop(Duration.ZERO)}: pending futures fail, and other nodes take over its
+     * leaderships, jobs and shards. It restarts by itself unless the failure {@linkplain NodeFailure#isPermanent is permanent}. What the application's
+     * listeners and handlers throw is no such error, nor is what a peer's input causes, unless it is a {@link LinkageError} or a lack of memory.
+     */
+    public Optional<NodeFailure> failure() {
+        Supervisor latest = supervisor;
+        return latest == null ? Optional.empty() : latest.failure();
     }
 
     /** As {@link #stop}. */
@@ -491,6 +536,10 @@ public final class BarrelP2p implements AutoCloseable {
      */
     public MeterBinder metrics() {
         return metrics;
+    }
+
+    private Optional<String> problem() {
+        return failure().map(NodeFailure::problem);
     }
 
     private Optional<NodeEngine> running() {

@@ -79,7 +79,7 @@ final class NodeAssembly {
     private final PartClients clients;
     private final StreamAcceptor acceptor;
     private final StoreStatus storeStatus;
-    private final Consumer<OutOfMemoryError> outOfMemory;
+    private final Consumer<Throwable> failed;
     private final NodeRuntime runtime;
     private final SecureRandom random;
 
@@ -96,7 +96,7 @@ final class NodeAssembly {
             PartClients clients,
             StreamAcceptor acceptor,
             StoreStatus storeStatus,
-            Consumer<OutOfMemoryError> outOfMemory) {
+            Consumer<Throwable> failed) {
         this.config = config;
         this.runtime = runtime;
         this.random = runtime.secureRandom();
@@ -110,7 +110,7 @@ final class NodeAssembly {
         this.clients = clients;
         this.acceptor = acceptor;
         this.storeStatus = storeStatus;
-        this.outOfMemory = outOfMemory;
+        this.failed = failed;
     }
 
     NodeEngine start() {
@@ -146,7 +146,7 @@ final class NodeAssembly {
                     config.retryAbove(),
                     config.part(PathConfig.class).orElse(PathConfig.DEFAULT),
                     config.part(DatagramRelay.class).orElse(null),
-                    outOfMemory));
+                    failed));
             return assemble(data, kept, keys, advertised(node, bound.transport()), incarnation, bound, discovery);
         } catch (RuntimeException | Error e) {
             store.close();
@@ -202,7 +202,7 @@ final class NodeAssembly {
                 revocations,
                 random);
         NodeSettings settings = settings(self, incarnation);
-        UserThreads threads = new UserThreads(runtime, config.threads(), settings, outOfMemory);
+        UserThreads threads = new UserThreads(runtime, config.threads(), settings, failed);
         EventDispatcher events = new EventDispatcher(threads.events, listeners, statistics.eventsDropped());
         NodeEngine engine = new NodeEngine(new NodeParts(
                 settings,

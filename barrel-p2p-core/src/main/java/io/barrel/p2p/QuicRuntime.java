@@ -3,6 +3,7 @@ package io.barrel.p2p;
 import io.barrel.p2p.concurrent.JoiningThreadPool;
 import io.barrel.p2p.engine.BoundTransport;
 import io.barrel.p2p.engine.NodeRuntime;
+import io.barrel.p2p.loop.UncaughtErrors;
 import io.barrel.p2p.transport.TransportConfig;
 import io.barrel.p2p.transport.TransportProvider;
 import io.barrel.p2p.transport.quic.QuicTransportProvider;
@@ -49,7 +50,7 @@ public final class QuicRuntime implements NodeRuntime {
 
     @Override
     public ExecutorService executor(String name, int threads, int capacity, @Nullable ThreadFactory factory) {
-        ThreadFactory made = factory == null ? QuicRuntime::daemon : factory;
+        ThreadFactory made = factory == null ? UncaughtErrors::daemon : factory;
         ThreadFactory named = task -> {
             Thread thread = made.newThread(task);
             thread.setName(name);
@@ -58,12 +59,6 @@ public final class QuicRuntime implements NodeRuntime {
         return threads == 1
                 ? new JoiningThreadPool(1, 1, Duration.ZERO, new LinkedBlockingQueue<>(capacity), named)
                 : new OnDemandThreads(threads, capacity, named);
-    }
-
-    static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task);
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

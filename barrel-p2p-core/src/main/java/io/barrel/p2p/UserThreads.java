@@ -5,6 +5,7 @@ import io.barrel.p2p.delivery.EventDispatcher;
 import io.barrel.p2p.delivery.MessagingParts;
 import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.loop.Executors;
+import io.barrel.p2p.loop.UncaughtErrors;
 import io.barrel.p2p.node.NodeSettings;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.stream.StreamConfig;
@@ -92,17 +93,11 @@ final class UserThreads {
      * Creates them.
      *
      * @param factory the application's choice; null for daemon threads
-     * @param outOfMemory is told if a task ends for want of memory. What the application throws is caught before, so the node's own work was cut
-     *     short, and what waits behind it would wait for ever
+     * @param failed see {@link UncaughtErrors}
      */
-    UserThreads(
-            NodeRuntime runtime,
-            @Nullable ThreadFactory factory,
-            NodeSettings node,
-            Consumer<OutOfMemoryError> outOfMemory) {
+    UserThreads(NodeRuntime runtime, @Nullable ThreadFactory factory, NodeSettings node, Consumer<Throwable> failed) {
         this.runtime = runtime;
-        ThreadFactory chosen = factory == null ? QuicRuntime::daemon : factory;
-        this.factory = task -> reporting(chosen.newThread(task), outOfMemory);
+        this.factory = new UncaughtErrors(factory == null ? UncaughtErrors::daemon : factory, failed);
         this.prefix = "barrel-p2p-" + node.self().address().port() + "-";
         this.events = executor("events", 1, EventDispatcher.CAPACITY);
         this.gossip = executor("gossip", node.gossip().listenerThreads(), GOSSIP_TASKS);
@@ -151,18 +146,6 @@ final class UserThreads {
                 notBegun.forEach(Runnable::run);
             }
         });
-    }
-
-    private static Thread reporting(Thread thread, Consumer<OutOfMemoryError> outOfMemory) {
-        Thread.UncaughtExceptionHandler usual = thread.getUncaughtExceptionHandler();
-        thread.setUncaughtExceptionHandler((failed, failure) -> {
-            if (failure instanceof OutOfMemoryError error) {
-                outOfMemory.accept(error);
-            } else {
-                usual.uncaughtException(failed, failure);
-            }
-        });
-        return thread;
     }
 
     private ExecutorService executor(String purpose, int threads, int capacity) {

@@ -302,7 +302,7 @@ public final class Claims {
     private static boolean isFit(String group, BooleanSupplier fit) {
         try {
             return fit.getAsBoolean();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             log.atWarn()
                     .setCause(e)
                     .addKeyValue("claimed", group)

@@ -142,6 +142,9 @@ public final class ContactFinder {
         } catch (IOException | RuntimeException e) {
             log.atWarn().addKeyValue("node", self.get().node()).setCause(e).log("Looking for contacts failed");
             tell(() -> search.lookedUp(Map.of("discovery", String.valueOf(e.getMessage()))));
+        } catch (LinkageError e) {
+            // The future of this task would keep it.
+            loop.fail(e);
         }
     }
 

@@ -101,7 +101,7 @@ final class CastRun extends LoopTask {
         return 2 * wanted;
     }
 
-    /** Sends the messages. On the loop, which must know if there was no memory for that. */
+    /** Sends the messages. On the loop, which must know of an {@link Error}. */
     @Override
     public void run() {
         try {
@@ -110,10 +110,10 @@ final class CastRun extends LoopTask {
             call = new Together(written.close(count, bytes), written.pooled());
             writer = null;
             messages.submit(call);
-        } catch (OutOfMemoryError e) {
+        } catch (Error e) {
             fail(e);
             throw e;
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
             fail(e);
         }
     }

@@ -50,7 +50,7 @@ record HandlerFailure(Throwable thrown, String text, String error, ByteBuffer pa
                     failure.toString(),
                     failure instanceof CodedException coded ? coded.errorCode() : type,
                     payload);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             // The methods of the exception are code of the application, which may fail, and the caller still waits for
             // an answer.
             return new HandlerFailure(

@@ -112,10 +112,10 @@ public final class Publications {
         try {
             publish.accept(next.broadcast());
             next.request().complete(null);
-        } catch (OutOfMemoryError e) {
+        } catch (Error e) {
             next.request().fail(e);
             throw e;
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
             next.request().fail(e);
         }
     }

@@ -192,13 +192,23 @@ public final class DiscoveryChain {
         return backends.stream().map(backend -> backend.backend().name()).toList();
     }
 
+    /** A class that one of these lacks is missing from the node; what another backend throws concerns only that backend. */
+    private static boolean isBuiltIn(DiscoveryBackend backend) {
+        return backend instanceof StaticDiscovery
+                || backend instanceof FileDiscovery
+                || backend instanceof DnsDiscovery;
+    }
+
     private boolean ask(Turns backend, String doing, Map<String, String> failed, Turns.Question question) {
         String name = backend.backend().name();
         try {
             backend.ask(question);
             failures.worked(name, doing);
             return true;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | LinkageError e) {
+            if (e instanceof LinkageError error && isBuiltIn(backend.backend())) {
+                throw error;
+            }
             failures.failed(name, doing, e);
             failed.put(name, doing + " failed: " + FileProblem.of(e));
             return false;

@@ -24,7 +24,7 @@ final class RepeatedFailures {
     }
 
     /** The source failed; {@code doing} is the operation, such as "look-up of contacts". */
-    synchronized void failed(String source, String doing, Exception failure) {
+    synchronized void failed(String source, String doing, Throwable failure) {
         String reason = ShownText.of(FileProblem.of(failure));
         if (messages.size() >= MAX_REMEMBERED) {
             messages.clear();
@@ -34,7 +34,7 @@ final class RepeatedFailures {
                 .addKeyValue("sourceName", source)
                 .addKeyValue("reason", reason)
                 // The message of a checked exception says enough; anything else is a defect and needs its stack trace.
-                .setCause(news && failure instanceof RuntimeException ? failure : null)
+                .setCause(news && (failure instanceof RuntimeException || failure instanceof Error) ? failure : null)
                 .log("{} failed at {}: {}", doing, source, reason);
     }
 

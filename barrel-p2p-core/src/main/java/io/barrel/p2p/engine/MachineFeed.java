@@ -1,5 +1,6 @@
 package io.barrel.p2p.engine;
 
+import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
@@ -54,7 +55,7 @@ final class MachineFeed {
         completions.begin();
         try {
             for (NodeInput next = input; next != null; next = inputs.poll()) {
-                handle(next);
+                handle(next, input);
             }
         } finally {
             feeding = false;
@@ -63,8 +64,13 @@ final class MachineFeed {
         handled.run();
     }
 
-    /** If a machine fails because of a defect, only that input is lost. */
-    private void handle(NodeInput input) {
+    /**
+     * A machine that fails may be left halfway, or without its next timer, so the node must end. But no peer may be able to cause that: if a peer
+     * chose the content, only that input is lost.
+     *
+     * @param origin the input from which this one results, or itself
+     */
+    private void handle(NodeInput input, NodeInput origin) {
         try {
             machine.handle(input, loop.now());
         } catch (RuntimeException e) {
@@ -72,7 +78,19 @@ final class MachineFeed {
                     .setCause(e)
                     .addKeyValue("node", self)
                     .log("{} could not handle {}; please report this", self, shown(input));
+            if (!isOfPeer(origin) || LinkageProblem.in(e).isPresent()) {
+                loop.fail(e);
+            }
         }
+    }
+
+    private static boolean isOfPeer(NodeInput input) {
+        return input instanceof NodeInput.Received
+                || input instanceof NodeInput.Relay
+                || input instanceof NodeInput.Linked
+                || input instanceof NodeInput.Relinked
+                || input instanceof NodeInput.ConnectFailed
+                || input instanceof NodeInput.ClockRead;
     }
 
     /** The input as it may be logged, without payloads and entries. */

@@ -2,6 +2,7 @@ package io.barrel.p2p.engine;
 
 import io.barrel.p2p.loop.Ending;
 import io.barrel.p2p.loop.Executors;
+import io.barrel.p2p.loop.UncaughtErrors;
 import java.util.concurrent.ExecutorService;
 
 /** The threads of a node other than its loop, for work that may block. */
@@ -43,7 +44,13 @@ final class NodeThreads {
 
     private ExecutorService executor(String purpose, int threads) {
         String name = "barrel-p2p-" + parts.self().address().port() + "-" + purpose;
-        return parts.runtime().executor(name, threads, MAX_QUEUED_TASKS);
+        return parts.runtime()
+                .executor(
+                        name,
+                        threads,
+                        MAX_QUEUED_TASKS,
+                        new UncaughtErrors(
+                                UncaughtErrors::daemon, parts.transport().loop()::fail));
     }
 
     /** Ends these threads and those that run code of the application. Each step takes at most the given time. */

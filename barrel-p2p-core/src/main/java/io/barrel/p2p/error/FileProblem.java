@@ -28,11 +28,11 @@ public final class FileProblem {
     }
 
     /** One sentence with the path and the reason, for any failure. */
-    public static String of(Exception e) {
+    public static String of(Throwable e) {
         if (e instanceof FileSystemException failure && failure.getFile() != null) {
             String who = e instanceof AccessDeniedException ? " to the user that runs this node" : "";
             return failure.getFile() + ": " + reason(failure) + who;
         }
-        return e.getMessage() == null ? e.toString() : e.getMessage();
+        return e.getMessage() == null || e instanceof Error ? e.toString() : e.getMessage();
     }
 }

@@ -51,6 +51,10 @@ public final class NodeStartException extends RuntimeException {
         /** The native library of QUIC or of SQLite is missing for this platform, or cannot be loaded. */
         NATIVE_LIBRARY_MISSING,
         /** The Java runtime lacks a module, or the version of Spring Boot is not supported. */
-        UNSUPPORTED_RUNTIME
+        UNSUPPORTED_RUNTIME,
+        /** A class of a library is missing, or is of a version that does not fit. The cause is a {@link LinkageError}. */
+        INCOMPATIBLE_LIBRARY,
+        /** Another error stopped the node while the application was starting, and restarts did not help. */
+        UNEXPECTED_ERROR
     }
 }

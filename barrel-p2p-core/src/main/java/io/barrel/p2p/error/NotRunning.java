@@ -1,8 +1,10 @@
 package io.barrel.p2p.error;
 
 import io.barrel.p2p.text.ShownText;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /** Explains why a call fails while the node does not run, and logs it. Safe for use by any thread. */
@@ -12,12 +14,23 @@ public final class NotRunning {
     public static final int MOST_LINES = 100;
 
     private final Logger log;
+    private final Supplier<Optional<String>> failure;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
     /** For a node that logs to that logger. */
     public NotRunning(Logger log) {
+        this(log, Optional::empty);
+    }
+
+    /**
+     * For a node that logs to that logger.
+     *
+     * @param failure describes the error that has stopped it, if one has
+     */
+    public NotRunning(Logger log, Supplier<Optional<String>> failure) {
         this.log = log;
+        this.failure = failure;
     }
 
     /** The node has stopped. */
@@ -27,6 +40,10 @@ public final class NotRunning {
 
     /** Why nothing can be done, and when it can. */
     public String reason() {
+        Optional<String> error = failure.get();
+        if (error.isPresent()) {
+            return "this node has stopped because of an error. " + error.get();
+        }
         return stopped
                 ? "this node has stopped. Do that earlier: in a Spring application in a method with"
                         + " @EventListener(ContextClosedEvent.class), elsewhere before BarrelP2p.stop()"

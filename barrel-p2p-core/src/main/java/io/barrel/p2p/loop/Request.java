@@ -119,15 +119,15 @@ public final class Request<T> extends LoopTask {
         return future;
     }
 
-    /** Begins the task, on the loop, which must know if there was no memory for it. */
+    /** Begins the task, on the loop, which must know of an {@link Error}. */
     @Override
     public void run() {
         try {
             task.begin(this);
-        } catch (OutOfMemoryError e) {
+        } catch (Error e) {
             fail(e);
             throw e;
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException e) {
             fail(e);
         }
     }

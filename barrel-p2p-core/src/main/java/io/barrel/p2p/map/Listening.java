@@ -141,27 +141,28 @@ final class Listening<K, V> {
         }
     }
 
+    /** The formats of keys and values are code of the application, as the listener is. */
     private void tell(ByteString bytes) {
-        if (only == null) {
-            map.readKey(bytes).ifPresent(key -> call(key, map.keys().stored(bytes)));
-        } else if (map.keys().isFormOf(only.serialized(), bytes)) {
-            call(only.given(), only.serialized());
+        try {
+            if (only == null) {
+                map.readKey(bytes).ifPresent(key -> call(key, map.keys().stored(bytes)));
+            } else if (map.keys().isFormOf(only.serialized(), bytes)) {
+                call(only.given(), only.serialized());
+            }
+        } catch (RuntimeException | LinkageError e) {
+            log.atError()
+                    .setCause(Redaction.of(e))
+                    .addKeyValue("map", map())
+                    .log("A listener to the map {} failed", map());
         }
     }
 
     private void call(K key, MapKeys.SerializedKey serialized) {
         V value = map.read(serialized).orElse(null);
-        try {
-            if (value == null) {
-                listener.removed(key);
-            } else {
-                listener.changed(key, value);
-            }
-        } catch (RuntimeException e) {
-            log.atError()
-                    .setCause(Redaction.of(e))
-                    .addKeyValue("map", map())
-                    .log("A listener to the map {} failed", map());
+        if (value == null) {
+            listener.removed(key);
+        } else {
+            listener.changed(key, value);
         }
     }
 }

@@ -67,7 +67,7 @@ final class DeclaredJob implements ScheduledJob {
             }
             Recurrence ticks = former == null ? recurrence : former.followedBy(read(former, reader), recurrence);
             return Plan.of(ticks, options, asked.after(), asked.now());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             log.atError()
                     .setCause(e)
                     .addKeyValue("job", name)

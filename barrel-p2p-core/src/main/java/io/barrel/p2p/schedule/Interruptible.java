@@ -47,7 +47,7 @@ final class Interruptible {
             BiConsumer<Result, @Nullable Throwable> failed, Result result, @Nullable Throwable failure) {
         try {
             failed.accept(result, failure);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             // A failure whose own methods fail cannot be logged. The result names its class.
         }
     }

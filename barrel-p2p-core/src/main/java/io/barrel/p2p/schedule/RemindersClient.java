@@ -353,7 +353,7 @@ public final class RemindersClient implements Reminders {
             Plan plan =
                     Plan.repeated(readers.read(of.recurrence()), of.options(), asked.due(), asked.after(), asked.now());
             tell(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), plan));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             tell(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), null));
             HandledTopic topic = topics.get(asked.topic());
             log.atLevel(topic != null && topic.isToReport(asked.now()) ? Level.ERROR : Level.DEBUG)

@@ -49,7 +49,7 @@ record Result(Kind kind, String error) {
             if (text != null && !text.isEmpty()) {
                 return text;
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
             // The class of the failure is code of the application, too.
         }
         return failure.getClass().getName();

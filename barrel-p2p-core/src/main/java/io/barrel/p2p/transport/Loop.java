@@ -30,6 +30,12 @@ public interface Loop extends Executor {
         return future;
     }
 
+    /**
+     * Reports that the node's own work was cut short, so that the node must end; see {@link TransportConfig#failed}. Any thread. A simulated loop
+     * does nothing: its nodes end only when their test says so.
+     */
+    default void fail(Throwable cause) {}
+
     /** A scheduled task that can be cancelled. */
     interface Cancellable {
 

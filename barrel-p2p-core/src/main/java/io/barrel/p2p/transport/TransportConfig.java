@@ -20,8 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param retryAbove pending inbound connections above which new ones must prove their address by a retry token
  * @param path whether links keep the address of this host that they began with
  * @param relay over which some nodes are dialled; null if all are dialled themselves
- * @param outOfMemory called on the loop when there was no memory for a task or a call of the listener, part of which may have been done: the node
- *     must end
+ * @param failed called on any thread when an unexpected error has cut the node's own work short: the node must end
  */
 public record TransportConfig(
         String bindAddress,
@@ -34,7 +33,7 @@ public record TransportConfig(
         int retryAbove,
         PathConfig path,
         @Nullable DatagramRelay relay,
-        Consumer<OutOfMemoryError> outOfMemory) {
+        Consumer<Throwable> failed) {
 
     /**
      * Checks the bounds.
@@ -57,7 +56,7 @@ public record TransportConfig(
         }
     }
 
-    /** A transport that dials all nodes themselves, and throws the error on the loop when there was no memory. */
+    /** A transport that dials all nodes themselves, and treats an unexpected error as the JVM treats an uncaught exception. */
     public TransportConfig(
             String bindAddress,
             int port,
@@ -79,7 +78,8 @@ public record TransportConfig(
                 PathConfig.DEFAULT,
                 null,
                 error -> {
-                    throw error;
+                    Thread self = Thread.currentThread();
+                    self.getThreadGroup().uncaughtException(self, error);
                 });
     }
 

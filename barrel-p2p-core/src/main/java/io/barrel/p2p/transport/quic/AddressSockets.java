@@ -200,6 +200,7 @@ final class AddressSockets {
         looking = false;
         lookedNanos = System.nanoTime();
         if (found == null) {
+            Guard.check(failure);
             log.atDebug().setCause(failure).log("The addresses of this host are not known");
         } else {
             use(found);

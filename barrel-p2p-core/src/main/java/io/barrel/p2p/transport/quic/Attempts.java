@@ -58,7 +58,7 @@ final class Attempts {
         if (address != null) {
             underWay.add(address);
             if (!left.isEmpty()) {
-                next = loop.schedule(this::begin, stagger);
+                next = loop.schedule(Guard.task(this::begin), stagger);
             }
             connect.accept(address);
         }

@@ -28,7 +28,6 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,7 +109,7 @@ final class Authentication {
             connection.close(CloseReason.AUTHENTICATION, detail);
             return;
         }
-        connections.eventLoop().schedule(this::checkReceived, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        connections.schedule(this::checkReceived, CHECK_MILLIS);
     }
 
     void budgetExpired() {
@@ -160,7 +159,8 @@ final class Authentication {
     private void attempt(Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | LinkageError e) {
+            Guard.check(e);
             log.atError()
                     .addKeyValue("address", connection.remoteAddress())
                     .setCause(e)
@@ -198,21 +198,21 @@ final class Authentication {
         ByteBuf message = Unpooled.wrappedBuffer(bytes);
         if (ownStream == null) {
             ownStream = connection.channel().createStream(QuicStreamType.UNIDIRECTIONAL, new OwnHalf());
-            ownStream.addListener((Future<QuicStreamChannel> opened) -> {
+            ownStream.addListener(Guard.listener((Future<QuicStreamChannel> opened) -> {
                 if (opened.isSuccess()) {
                     opened.getNow().writeAndFlush(StreamPreamble.of(opened.getNow(), QuicConnection.AUTH_TAG));
                 } else {
                     connection.lost("the authentication stream could not be opened: " + opened.cause());
                 }
-            });
+            }));
         }
-        ownStream.addListener((Future<QuicStreamChannel> opened) -> {
+        ownStream.addListener(Guard.listener((Future<QuicStreamChannel> opened) -> {
             if (opened.isSuccess()) {
                 opened.getNow().writeAndFlush(message);
             } else {
                 message.release();
             }
-        });
+        }));
     }
 
     private void established(AuthenticatedPeer peer) {
@@ -228,7 +228,7 @@ final class Authentication {
         connection
                 .channel()
                 .createStream(QuicStreamType.BIDIRECTIONAL, link.reader())
-                .addListener((Future<QuicStreamChannel> opened) -> {
+                .addListener(Guard.listener((Future<QuicStreamChannel> opened) -> {
                     if (opened.isSuccess()) {
                         QuicStreamChannel stream = opened.getNow();
                         stream.config().setAllowHalfClosure(false);
@@ -238,7 +238,7 @@ final class Authentication {
                         connection.lost("the control stream could not be opened: " + opened.cause());
                     }
                     link.announce(dial);
-                });
+                }));
     }
 
     private void fail(AuthFailure reason, @Nullable NodeId node, boolean byPeer, String detail) {
@@ -258,12 +258,7 @@ final class Authentication {
         if (byPeer) {
             connection.close(CloseReason.AUTHENTICATION, detail);
         } else {
-            connections
-                    .eventLoop()
-                    .schedule(
-                            () -> connection.close(CloseReason.AUTHENTICATION, detail),
-                            FAIL_LINGER_MILLIS,
-                            TimeUnit.MILLISECONDS);
+            connections.schedule(() -> connection.close(CloseReason.AUTHENTICATION, detail), FAIL_LINGER_MILLIS);
         }
     }
 
@@ -343,6 +338,7 @@ final class Authentication {
         /** The peer reset the stream. */
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            Guard.check(cause);
             feed(new HandshakeInput.StreamEnded());
         }
     }

@@ -113,6 +113,8 @@ final class ConnectionDemux extends ChannelDuplexHandler {
         } else {
             ctx.write(packet, promise);
         }
+        // The codecs treat a failure as a lost packet.
+        Guard.check(promise.cause());
     }
 
     /** The codecs do not pass this event on, so each that received something gets it separately. */

@@ -10,6 +10,7 @@ import io.barrel.p2p.transport.TransportConfig;
 import io.barrel.p2p.transport.TransportListener;
 import io.barrel.p2p.wire.Route;
 import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -70,15 +72,17 @@ final class Connections {
         this.config = config;
         this.tls = tls;
         this.handshakeLog = new HandshakeLog(loop);
-        this.reports =
-                new HandshakeReports(loop::schedule, config.handshakeTimeout().toMillis(), this::tell);
+        this.reports = new HandshakeReports(
+                (task, millis) -> loop.schedule(Guard.task(task), millis),
+                config.handshakeTimeout().toMillis(),
+                this::tell);
         this.eventLoop = eventLoop;
         this.turns = new KeepAliveTurns(loop, config.link().idleTimeout().toMillis() / Liveness.TICKS_PER_TIMEOUT);
     }
 
     void open(Authenticator authenticator, TransportListener listener) {
         this.authenticator = authenticator;
-        this.listener = new GuardedListener(listener, config.outOfMemory());
+        this.listener = new GuardedListener(listener, config.failed());
     }
 
     TransportConfig config() {
@@ -99,6 +103,16 @@ final class Connections {
 
     EventLoop eventLoop() {
         return eventLoop;
+    }
+
+    /** Runs a task for one connection; see {@link Guard}. */
+    void execute(Runnable task) {
+        eventLoop.execute(Guard.task(task));
+    }
+
+    /** Runs a task for one connection after a delay; see {@link Guard}. */
+    Future<?> schedule(Runnable task, long delayMillis) {
+        return eventLoop.schedule(Guard.task(task), delayMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Runs tasks that send something; see {@link AfterRead}. */

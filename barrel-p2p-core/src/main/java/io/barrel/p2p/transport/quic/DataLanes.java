@@ -96,7 +96,7 @@ final class DataLanes {
         connection
                 .channel()
                 .createStream(QuicStreamType.BIDIRECTIONAL, new ChannelInboundHandlerAdapter())
-                .addListener((Future<QuicStreamChannel> opened) -> {
+                .addListener(Guard.listener((Future<QuicStreamChannel> opened) -> {
                     if (opened.isSuccess()) {
                         QuicStreamChannel stream = opened.getNow();
                         stream.config().setAllowHalfClosure(false);
@@ -105,7 +105,7 @@ final class DataLanes {
                     } else {
                         owner.broken("a data stream could not be opened: " + opened.cause());
                     }
-                });
+                }));
     }
 
     /** The peer opened a data stream; null if it has too many already. */

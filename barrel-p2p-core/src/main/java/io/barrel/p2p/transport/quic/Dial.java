@@ -125,7 +125,7 @@ final class Dial {
 
     private void execute(Runnable task) {
         try {
-            loop.execute(task);
+            loop.execute(Guard.task(task));
         } catch (RejectedExecutionException e) {
             // The transport has closed, and has failed this dial before that.
             log.atDebug().addKeyValue("address", request.address()).log("A name resolved after the close");

@@ -4,6 +4,7 @@ import io.barrel.p2p.transport.DialFailure;
 import io.barrel.p2p.transport.DialRequest;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.Route;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.incubator.codec.quic.QuicChannel;
@@ -41,7 +42,7 @@ final class Dialler {
         this.socket = socket;
         this.demux = connections.demux();
         this.resolver = resolver;
-        this.loop = new NettyLoop(connections.eventLoop(), connections.config().outOfMemory());
+        this.loop = new NettyLoop(connections.eventLoop(), connections.config().failed());
     }
 
     void dial(DialRequest request) {
@@ -59,7 +60,7 @@ final class Dialler {
 
     private void refuse(DialRequest request, String detail) {
         DialFailure failure = new DialFailure(DialFailure.Kind.REFUSED, null, detail);
-        connections.eventLoop().execute(() -> connections.listener().dialFailed(request, failure));
+        connections.execute(() -> connections.listener().dialFailed(request, failure));
     }
 
     void ended(Dial dial) {
@@ -100,11 +101,11 @@ final class Dialler {
                 .localConnectionAddress(new QuicConnectionAddress(id))
                 .remoteAddress(remote)
                 .connect()
-                .addListener(connected -> {
+                .addListener(Guard.listener(connected -> {
                     if (!connected.isSuccess()) {
                         attempt.failed(connected.cause());
                     }
-                });
+                }));
     }
 
     /** Sets up the channel of one attempt. */
@@ -127,6 +128,12 @@ final class Dialler {
             connection = new QuicConnection(connections, channel, dial);
             dial.started(connection);
             channel.pipeline().addLast(connection);
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) throws Exception {
+            Guard.check(cause);
+            super.exceptionCaught(ctx, cause);
         }
 
         /** The codec has reported a failure; it need not have closed the channel. */

@@ -90,6 +90,7 @@ final class FrameReader extends ByteToMessageDecoder {
     /** The peer reset the stream. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        Guard.check(cause);
         receiver.broken("a stream of frames failed: " + cause);
     }
 }

@@ -160,7 +160,8 @@ final class FrameWriter {
         for (int left = ready.size(); left > 0 && !closed; left--) {
             Write write = ready.remove();
             int size = write.bytes().readableBytes();
-            open.writeAndFlush(write.bytes()).addListener(written -> taken(write, size, written.isSuccess()));
+            open.writeAndFlush(write.bytes())
+                    .addListener(Guard.listener(written -> taken(write, size, written.isSuccess())));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.transport.quic;
 
+import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.transport.DialFailure;
 import io.barrel.p2p.transport.DialRequest;
 import io.barrel.p2p.transport.Link;
@@ -14,62 +15,72 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs exceptions of the node's own code and keeps them from the codecs, which would treat them as errors of the peer.
+ * Keeps failures of the node's own code from the codecs, which would treat them as errors of the peer. They end the node, unless they may be due to
+ * what a peer sent: then only that input is lost.
  */
 final class GuardedListener implements TransportListener {
 
     private static final Logger log = LoggerFactory.getLogger(GuardedListener.class);
 
     private final TransportListener listener;
-    private final Consumer<OutOfMemoryError> outOfMemory;
+    private final Consumer<Throwable> failed;
 
     /**
      * Guards the calls of a listener.
      *
-     * @param outOfMemory called when there was no memory for one
+     * @param failed called when the node must end
      */
-    GuardedListener(TransportListener listener, Consumer<OutOfMemoryError> outOfMemory) {
+    GuardedListener(TransportListener listener, Consumer<Throwable> failed) {
         this.listener = listener;
-        this.outOfMemory = outOfMemory;
+        this.failed = failed;
     }
 
     @Override
     public void linkUp(Link link, @Nullable DialRequest dial) {
-        guard("linkUp", () -> listener.linkUp(link, dial));
+        guard("linkUp", Input.OF_PEER, () -> listener.linkUp(link, dial));
     }
 
     @Override
     public void dialFailed(DialRequest dial, DialFailure failure) {
-        guard("dialFailed", () -> listener.dialFailed(dial, failure));
+        guard("dialFailed", Input.OF_PEER, () -> listener.dialFailed(dial, failure));
     }
 
     @Override
     public void frame(Link link, Frame frame) {
-        guard("frame", () -> listener.frame(link, frame));
+        guard("frame", Input.OF_PEER, () -> listener.frame(link, frame));
     }
 
     @Override
     public void drained(Link link, int lane) {
-        guard("drained", () -> listener.drained(link, lane));
+        guard("drained", Input.OWN, () -> listener.drained(link, lane));
     }
 
     @Override
     public void relay(Route route, ByteBuffer packet) {
-        guard("relay", () -> listener.relay(route, packet));
+        guard("relay", Input.OF_PEER, () -> listener.relay(route, packet));
     }
 
     @Override
     public void linkDown(Link link, LinkEnd end) {
-        guard("linkDown", () -> listener.linkDown(link, end));
+        guard("linkDown", Input.OWN, () -> listener.linkDown(link, end));
     }
 
-    private void guard(String call, Runnable task) {
+    private void guard(String call, Input input, Runnable task) {
         try {
             task.run();
-        } catch (RuntimeException e) {
-            log.atError().addKeyValue("call", call).setCause(e).log("A listener of the transport failed");
         } catch (OutOfMemoryError e) {
-            outOfMemory.accept(e);
+            failed.accept(e);
+        } catch (RuntimeException | Error e) {
+            if (input == Input.OWN || LinkageProblem.in(e).isPresent()) {
+                failed.accept(e);
+            }
+            log.atError().addKeyValue("call", call).setCause(e).log("A listener of the transport failed");
         }
+    }
+
+    /** Who chooses the content of a call. */
+    private enum Input {
+        OF_PEER,
+        OWN
     }
 }

@@ -106,7 +106,7 @@ final class HostResolver implements AutoCloseable {
             executor.execute(() -> {
                 try {
                     result.complete(question.call());
-                } catch (Exception e) {
+                } catch (Exception | Error e) {
                     result.completeExceptionally(e);
                 }
             });

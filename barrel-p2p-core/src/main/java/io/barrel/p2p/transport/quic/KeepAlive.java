@@ -246,7 +246,7 @@ final class KeepAlive {
             sampleIfOpen();
         } else if (sampleDue.compareAndSet(false, true)) {
             try {
-                channel.eventLoop().execute(() -> {
+                connection.connections().execute(() -> {
                     sampleDue.set(false);
                     sampleIfOpen();
                 });

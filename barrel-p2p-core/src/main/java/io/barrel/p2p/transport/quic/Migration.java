@@ -5,10 +5,8 @@ import io.barrel.p2p.path.MigrationException.Reason;
 import io.barrel.p2p.security.AuthenticatedPeer;
 import io.barrel.p2p.transport.Link;
 import io.netty.channel.Channel;
-import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,7 +33,7 @@ final class Migration {
     private final KeepAlive keepAlive;
     private final Runnable request;
     private final AddressSockets sockets;
-    private final EventLoop loop;
+    private final Connections connections;
 
     /** Who is told when the move ends; null while there is none. */
     private @Nullable Consumer<@Nullable MigrationException> waiting;
@@ -58,7 +56,7 @@ final class Migration {
         this.keepAlive = keepAlive;
         this.request = request;
         this.sockets = connection.connections().sockets();
-        this.loop = connection.connections().eventLoop();
+        this.connections = connection.connections();
     }
 
     /** See {@link Link#migrate}. */
@@ -109,13 +107,13 @@ final class Migration {
     private void announce() {
         if (former != null) {
             keepAlive.ping();
-            loop.schedule(this::announce, ANNOUNCE_MILLIS, TimeUnit.MILLISECONDS);
+            connections.schedule(this::announce, ANNOUNCE_MILLIS);
         }
     }
 
     private void await(long boundMillis, Consumer<@Nullable MigrationException> ended) {
         waiting = ended;
-        bound = loop.schedule(() -> expired(boundMillis), boundMillis, TimeUnit.MILLISECONDS);
+        bound = connections.schedule(() -> expired(boundMillis), boundMillis);
     }
 
     /** A packet of the peer has come to a socket of this link. */

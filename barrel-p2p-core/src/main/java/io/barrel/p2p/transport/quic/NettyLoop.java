@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A Netty event loop as the rest of the node sees it. If a task throws, that is logged, and other tasks still run. */
+/** A Netty event loop as the rest of the node sees it. If a task throws, the node must end; other tasks still run until it has. */
 final class NettyLoop implements Loop {
 
     private static final Logger log = LoggerFactory.getLogger(NettyLoop.class);
@@ -18,18 +18,21 @@ final class NettyLoop implements Loop {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private final EventLoop eventLoop;
-    private final Consumer<OutOfMemoryError> outOfMemory;
+    private final Consumer<Throwable> failed;
     private volatile long thread;
 
     /**
      * The loop of the node.
      *
-     * @param outOfMemory called on the loop when there was no memory for a task
+     * @param failed called with what a task throws, and with what the {@link Guard} finds
      */
-    NettyLoop(EventLoop eventLoop, Consumer<OutOfMemoryError> outOfMemory) {
+    NettyLoop(EventLoop eventLoop, Consumer<Throwable> failed) {
         this.eventLoop = eventLoop;
-        this.outOfMemory = outOfMemory;
-        eventLoop.execute(() -> thread = Thread.currentThread().getId());
+        this.failed = failed;
+        eventLoop.execute(() -> {
+            thread = Thread.currentThread().getId();
+            Thread.currentThread().setUncaughtExceptionHandler((self, failure) -> failed.accept(failure));
+        });
     }
 
     /** The processor time of its thread; 0 before its first task, after its end, and if the JVM does not measure it. Any thread. */
@@ -69,15 +72,21 @@ final class NettyLoop implements Loop {
         return () -> future.cancel(false);
     }
 
+    @Override
+    public void fail(Throwable cause) {
+        failed.accept(cause);
+    }
+
     /** Netty keeps what a scheduled task throws in a future that nobody reads. */
     private Runnable guarded(Runnable task) {
         return () -> {
             try {
                 task.run();
-            } catch (RuntimeException e) {
-                log.atError().setCause(e).log("A task of the node's loop failed");
             } catch (OutOfMemoryError e) {
-                outOfMemory.accept(e);
+                fail(e);
+            } catch (Throwable e) {
+                fail(e);
+                log.atError().setCause(e).log("A task of the node's loop failed");
             }
         };
     }

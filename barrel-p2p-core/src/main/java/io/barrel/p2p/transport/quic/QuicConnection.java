@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -147,7 +146,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     public void handlerAdded(ChannelHandlerContext ctx) {
         connections.opened(this);
         // Not channelInactive: a channel that never was active closes without it.
-        channel.closeFuture().addListener(closed -> channelClosed());
+        channel.closeFuture().addListener(Guard.listener(closed -> channelClosed()));
         if (peer != null) {
             connections.demux().accepted(channel, peer);
             startBudget();
@@ -163,7 +162,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         active = true;
         if (ended) {
             // Only after what the codec still has to send: without that, the peer cannot read this.
-            connections.eventLoop().execute(() -> closeChannel(untold));
+            connections.execute(() -> closeChannel(untold));
             return;
         }
         if (dial == null) {
@@ -185,12 +184,8 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void startBudget() {
-        budget = connections
-                .eventLoop()
-                .schedule(
-                        this::budgetExpired,
-                        connections.config().handshakeTimeout().toMillis(),
-                        TimeUnit.MILLISECONDS);
+        budget = connections.schedule(
+                this::budgetExpired, connections.config().handshakeTimeout().toMillis());
     }
 
     private void budgetExpired() {
@@ -304,7 +299,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
             // So it is told when the connection is up; if that never is, the codec gives up by itself.
             untold = tellPeer;
         }
-        connections.eventLoop().execute(() -> report(end, detail));
+        connections.execute(() -> report(end, detail));
     }
 
     /**
@@ -346,7 +341,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         if (event instanceof QuicConnectionCloseEvent close) {
             peerClose = close;
             // Streams of the same packet are delivered after this event: let them come first.
-            connections.eventLoop().execute(this::channelClosed);
+            connections.execute(this::channelClosed);
         }
     }
 
@@ -370,6 +365,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        Guard.check(cause);
         // The codec closes the connection where the error is fatal; an unchecked exception is a defect of this node.
         log.atLevel(cause instanceof RuntimeException ? Level.ERROR : Level.DEBUG)
                 .addKeyValue("peer", remote)

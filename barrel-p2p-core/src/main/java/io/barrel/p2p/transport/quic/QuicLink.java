@@ -23,7 +23,6 @@ import io.netty.util.collection.LongObjectHashMap;
 import io.netty.util.collection.LongObjectMap;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -340,7 +339,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
         say(new LinkMessage.GoodbyeAck());
         state = State.LEFT;
         keepAlive.watch(false);
-        connections.eventLoop().execute(() -> report(new LinkEnd(LinkEnd.By.PEER, reason)));
+        connections.execute(() -> report(new LinkEnd(LinkEnd.By.PEER, reason)));
         after(GOODBYE_MILLIS, () -> connection.close(reason, "the peer said goodbye and did not close"));
     }
 
@@ -436,6 +435,6 @@ final class QuicLink implements Link, FrameReader.Receiver {
     }
 
     private void after(long millis, Runnable task) {
-        connections.eventLoop().schedule(task, millis, TimeUnit.MILLISECONDS);
+        connections.schedule(task, millis);
     }
 }

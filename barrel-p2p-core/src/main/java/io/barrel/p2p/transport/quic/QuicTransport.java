@@ -18,6 +18,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.incubator.codec.quic.QuicChannel;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.security.PrivateKey;
@@ -54,11 +55,11 @@ final class QuicTransport implements TransportProvider.Bound {
         group = udp.group();
         loopThread = udp.thread();
         eventLoop = udp.channel().eventLoop();
-        loop = new NettyLoop(eventLoop, config.outOfMemory());
+        loop = new NettyLoop(eventLoop, config.failed());
         boundAddress = new PeerAddress(config.bindAddress(), udp.address().getPort());
         resolver = new HostResolver(UdpSocket.threadName(udp.address()) + "-resolver", names);
         sockets = new AddressSockets(udp, config.path().autoMigrate(), resolver::ofThisHost);
-        AfterRead afterRead = new AfterRead(eventLoop);
+        AfterRead afterRead = new AfterRead(task -> eventLoop.execute(Guard.task(task)));
         socket = new SharedSocket(sockets, afterRead);
         relayed = new RelayedPaths(eventLoop, this::relay, socket::inject);
         socket.divert(packet -> relayed.takes(packet) || sockets.isCutOff(packet.recipient()));
@@ -77,7 +78,8 @@ final class QuicTransport implements TransportProvider.Bound {
         socket.pipeline()
                 .addLast(demux)
                 .addLast(SERVER_CODEC, Codecs.server(tls, udp.size(), idle, tokens, new Accepted(connections)))
-                .addLast(Codecs.client(tls, udp.size(), idle));
+                .addLast(Codecs.client(tls, udp.size(), idle))
+                .addLast(new Guard.Tail());
     }
 
     private static final String SERVER_CODEC = "server";
@@ -109,7 +111,7 @@ final class QuicTransport implements TransportProvider.Bound {
             QuicTransport transport = new QuicTransport(config, udp, names);
             transport.register();
             return transport;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             udp.close();
             throw e;
         }
@@ -127,10 +129,21 @@ final class QuicTransport implements TransportProvider.Bound {
 
     @Override
     public void open(Authenticator authenticator, TransportListener listener) {
-        eventLoop.execute(() -> {
+        loop.execute(() -> {
             connections.open(authenticator, listener);
             socket.start();
+            // Not its terminationFuture, whose listeners would start the thread of Netty's GlobalEventExecutor.
+            ((SingleThreadEventExecutor) eventLoop).addShutdownHook(() -> ended("event loop"));
+            socket.closeFuture().addListener(closed -> ended("parent channel"));
+            sockets.first().closeFuture().addListener(closed -> ended("UDP socket"));
         });
+    }
+
+    /** Netty ends a loop or a channel after some errors, and would leave the node deaf. */
+    private void ended(String what) {
+        if (!closeBegun.get()) {
+            loop.fail(new IllegalStateException("Netty has closed the node's " + what));
+        }
     }
 
     @Override
@@ -247,6 +260,7 @@ final class QuicTransport implements TransportProvider.Bound {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            Guard.check(cause);
             ctx.close();
         }
     }

@@ -134,7 +134,7 @@ final class RelayedPaths {
             content.getBytes(content.readerIndex(), copy);
             leaving.add(new Outgoing(route, copy.flip()));
             if (leaving.size() == 1) {
-                loop.execute(this::leave);
+                loop.execute(Guard.task(this::leave));
             }
         }
         return true;
@@ -150,7 +150,7 @@ final class RelayedPaths {
             outbound.accept(first.route, first.packet);
         }
         if (!leaving.isEmpty()) {
-            loop.execute(this::leave);
+            loop.execute(Guard.task(this::leave));
         }
     }
 
@@ -161,7 +161,7 @@ final class RelayedPaths {
         }
         arriving.add(new DatagramPacket(Unpooled.copiedBuffer(packet), local, address(route)));
         if (arriving.size() == 1) {
-            loop.execute(this::arrive);
+            loop.execute(Guard.task(this::arrive));
         }
     }
 
@@ -170,7 +170,7 @@ final class RelayedPaths {
             inbound.accept(arriving.remove());
         }
         if (!arriving.isEmpty()) {
-            loop.execute(this::arrive);
+            loop.execute(Guard.task(this::arrive));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.barrel.p2p.transport.quic;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelMetadata;
@@ -29,6 +30,9 @@ final class SharedSocket extends AbstractChannel {
 
     private static final Logger log = LoggerFactory.getLogger(SharedSocket.class);
     private static final ChannelMetadata METADATA = new ChannelMetadata(false);
+
+    /** To the peer a packet that cannot be written is like any lost packet. */
+    private static final ChannelFutureListener CHECKED = written -> Guard.check(written.cause());
 
     private final ChannelConfig config = new DefaultChannelConfig(this);
     private final AddressSockets sockets;
@@ -119,7 +123,7 @@ final class SharedSocket extends AbstractChannel {
                         break;
                     }
                     bytes += packet.content().readableBytes();
-                    udp.write(packet.retain());
+                    udp.write(packet.retain()).addListener(CHECKED);
                 }
                 in.remove();
             }
@@ -228,6 +232,7 @@ final class SharedSocket extends AbstractChannel {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+            Guard.check(cause);
             // This concerns one packet, not the socket; to the peer it is like any lost packet.
             log.atDebug().setCause(cause).log("A UDP packet could not be sent or received");
         }

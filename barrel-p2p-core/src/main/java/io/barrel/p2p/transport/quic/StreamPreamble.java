@@ -9,7 +9,6 @@ import io.netty.incubator.codec.quic.QuicStreamChannel;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +42,7 @@ final class StreamPreamble extends ByteToMessageDecoder {
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
         if (connection.enterPreamble()) {
-            timeout = stream.eventLoop().schedule(this::refuse, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+            timeout = connection.connections().schedule(this::refuse, TIMEOUT_MILLIS);
         } else {
             refuse();
         }
@@ -111,6 +110,7 @@ final class StreamPreamble extends ByteToMessageDecoder {
     /** The peer reset the stream. */
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+        Guard.check(cause);
         refuse();
     }
 }

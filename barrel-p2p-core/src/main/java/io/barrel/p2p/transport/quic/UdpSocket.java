@@ -66,6 +66,9 @@ record UdpSocket(
                     "Stop what uses the port, or set barrel.p2p.listen-port to a free one (0 for any) and"
                             + " barrel.p2p.bind-address to an address of this host.",
                     e);
+        } catch (Error e) {
+            shutDown(group, thread);
+            throw e;
         }
     }
 

@@ -21,7 +21,7 @@ class GuardedListenerTests {
                 getClass().getClassLoader(), new Class<?>[] {TransportListener.class}, (proxy, method, arguments) -> {
                     throw error;
                 });
-        List<OutOfMemoryError> told = new ArrayList<>();
+        List<Throwable> told = new ArrayList<>();
 
         new GuardedListener(failing, told::add)
                 .dialFailed(

@@ -37,6 +37,7 @@ public final class NodeSummary {
     private Map<String, Object> summary(Access allowed) {
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("node", NodeDescriptor.of(node.node()));
+        node.failure().ifPresent(failure -> summary.put("failure", NodeFailureDescriptor.of(failure)));
         summary.putAll(operations.summary());
         summary.put("access", NodeDescriptor.word(allowed));
         return OperationResponseBody.of(summary);

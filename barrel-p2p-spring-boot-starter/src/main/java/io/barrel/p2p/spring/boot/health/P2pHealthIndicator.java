@@ -1,11 +1,13 @@
 package io.barrel.p2p.spring.boot.health;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.NodeFailure;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.spring.boot.actuate.NodeFailureDescriptor;
 import io.barrel.p2p.store.StoreStatus;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
@@ -28,7 +30,7 @@ import org.springframework.boot.health.contributor.Status;
  *   <li>{@code OUT_OF_SERVICE}: fewer active peers than the minimum, left, or stopped; refused by its contacts before
  *       the application was first ready, so that a rollout stops; or just started and still fetching the members and services
  *       of the cluster, or its maps, reminders and jobs if the application uses them.
- *   <li>{@code DOWN}: isolated: it had peers and lost all of them, unless {@link HealthProperties#isolated} says otherwise;
+ *   <li>{@code DOWN}: stopped by an {@linkplain BarrelP2p#failure unexpected error}; or isolated: it had peers and lost all of them, unless {@link HealthProperties#isolated} says otherwise;
  *       or jobs, reminders and maps cannot be written to
  *       disk, or were damaged there and not compared with another node since; or the application waits for
  *       more of them than its heap can hold.
@@ -70,6 +72,13 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     @Override
     protected void doHealthCheck(Health.Builder builder) {
         Optional<NodeInfo> running = node.node();
+        Optional<NodeFailure> failure = node.failure();
+        if (failure.isPresent()) {
+            builder.down()
+                    .withDetail("state", NodeState.STOPPED.word())
+                    .withDetail("failure", NodeFailureDescriptor.of(failure.get()));
+            return;
+        }
         if (running.isEmpty()) {
             builder.outOfService().withDetail("state", NodeState.STOPPED.word());
             return;

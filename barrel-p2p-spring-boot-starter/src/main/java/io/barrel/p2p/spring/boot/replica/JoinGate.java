@@ -43,6 +43,7 @@ final class JoinGate implements DisposableBean {
             return;
         }
         for (Duration waited = Duration.ZERO; ; waited = waited.plus(STEP)) {
+            FailureGate.pass(node);
             NodeInfo info = node.node().orElse(null);
             JoinOutcome outcome = info == null ? JoinOutcome.CLEAR : outcome(info, waited, false);
             if (outcome == JoinOutcome.REFUSED) {

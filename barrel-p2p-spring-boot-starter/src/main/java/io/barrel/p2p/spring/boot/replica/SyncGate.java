@@ -62,6 +62,7 @@ public final class SyncGate {
     }
 
     private void pass(ConfigurableApplicationContext context, boolean untilSilence) {
+        FailureGate.pass(node);
         if (isUnsynchronized() && (needed || isNeededBy(context))) {
             await(context, untilSilence);
         }
@@ -134,6 +135,11 @@ public final class SyncGate {
             throw new IllegalStateException("Interrupted while waiting for the cluster's maps, reminders and jobs", e);
         } catch (IllegalStateException e) {
             abandonIfClosed(context);
+            FailureGate.pass(node);
+            if (node.node().isPresent()) {
+                // It has restarted.
+                return false;
+            }
             throw new IllegalStateException("The node stopped before it had the cluster's maps, reminders and jobs", e);
         }
         abandonIfClosed(context);

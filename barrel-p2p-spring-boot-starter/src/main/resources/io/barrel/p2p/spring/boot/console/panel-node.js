@@ -17,6 +17,9 @@ export const node = {
             update({summary}) {
                 const {node, members} = summary;
                 const pairs = [["State", mark(node.state, STATES[node.state] ?? "idle")]];
+                if (summary.failure) {
+                    pairs.push(["Failure", `${summary.failure.problem} ${summary.failure.remedy}`]);
+                }
                 if (node.id) {
                     pairs.push(["Address", element("span", {}, element("code", {}, node.address), " UDP")]);
                     pairs.push(["Up for", age(node.startedAt)]);

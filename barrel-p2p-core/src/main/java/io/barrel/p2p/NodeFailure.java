@@ -1,0 +1,63 @@
+package io.barrel.p2p;
+
+import io.barrel.p2p.error.LinkageProblem;
+import io.barrel.p2p.error.NodeStartException;
+import java.time.Instant;
+
+/** An unexpected error in the node's own work, because of which the node has stopped or is stopping. Immutable. */
+public final class NodeFailure {
+
+    private final Throwable cause;
+    private final Instant time;
+    private final boolean permanent;
+
+    NodeFailure(Throwable cause, Instant time, boolean permanent) {
+        this.cause = cause;
+        this.time = time;
+        this.permanent = permanent;
+    }
+
+    /** What was thrown; if the restart failed, what that threw. */
+    public Throwable cause() {
+        return cause;
+    }
+
+    /** When it was thrown, by the clock of the system. */
+    public Instant time() {
+        return time;
+    }
+
+    /** Whether the node stays stopped. If not, it is restarting by itself. */
+    public boolean isPermanent() {
+        return permanent;
+    }
+
+    /** What happened, in sentences. For a {@link LinkageError} they name the jars of the classes concerned, as far as these are known. */
+    public String problem() {
+        if (cause instanceof NodeStartException ofRestart) {
+            return String.valueOf(ofRestart.getMessage());
+        }
+        return LinkageProblem.in(cause).map(LinkageProblem::problem).orElseGet(() -> cause + ".");
+    }
+
+    /** What to do, in sentences. */
+    public String remedy() {
+        if (cause instanceof NodeStartException ofRestart) {
+            return ofRestart.remedy();
+        }
+        return LinkageProblem.in(cause).map(LinkageProblem::remedy).orElseGet(this::generalRemedy);
+    }
+
+    private String generalRemedy() {
+        if (cause instanceof OutOfMemoryError) {
+            return permanent ? "Restart the process with more memory." : "Give the process more memory.";
+        }
+        return (permanent ? "Restart the process. " : "")
+                + "If the stack trace in the log shows no cause outside Barrel P2P, please report it.";
+    }
+
+    @Override
+    public String toString() {
+        return problem() + " " + remedy();
+    }
+}

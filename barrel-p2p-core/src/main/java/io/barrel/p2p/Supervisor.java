@@ -1,0 +1,138 @@
+package io.barrel.p2p;
+
+import io.barrel.p2p.error.LinkageProblem;
+import io.barrel.p2p.loop.Ending;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ends one run of a node when an unexpected error has cut its own work short: part of the work may have been done, and nothing would do the rest. The
+ * node stops, so that others take over what it holds, and starts again with fresh state if that can help:
+ *
+ * <ul>
+ *   <li>after an {@link OutOfMemoryError}, always;
+ *   <li>after a {@link LinkageError}, never, because the JVM does not try to link that class again;
+ *   <li>after anything else, within the {@link RestartLimit}.
+ * </ul>
+ *
+ * <p>Created when the node starts, with its thread and the classes it needs, because there may be no memory for them later, or no jar. Any thread.
+ */
+final class Supervisor implements Consumer<Throwable> {
+
+    private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+    private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
+
+    @SuppressWarnings("UnusedVariable") // loads them
+    private static final Class<?>[] NEEDED = {NodeFailure.class, LinkageProblem.class, Ending.class};
+
+    private final BarrelP2p node;
+    private final RestartLimit limit;
+    private final OutOfMemoryRestart outOfMemory = new OutOfMemoryRestart();
+    private final Thread thread = new Thread(this::run, "barrel-p2p-restart");
+
+    private volatile @Nullable Throwable cause;
+    private volatile long timeMillis;
+    private volatile boolean permanent;
+    private boolean over;
+
+    /**
+     * For one run of a node.
+     *
+     * @param node its monitor is held while it starts and stops
+     * @param limit the same for all its runs
+     */
+    Supervisor(BarrelP2p node, RestartLimit limit) {
+        this.node = node;
+        this.limit = limit;
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Ends the run, unless it is ending. The calling thread stands still while the system has no memory for a thread, so that the node does
+     * nothing with what it has left.
+     */
+    @Override
+    public synchronized void accept(Throwable failure) {
+        while (!over) {
+            try {
+                timeMillis = System.currentTimeMillis();
+                cause = failure;
+                thread.start();
+                over = true;
+            } catch (OutOfMemoryError again) {
+                LockSupport.parkNanos(PAUSE);
+            }
+        }
+    }
+
+    /** The run ends anyway: errors from now on change nothing. */
+    synchronized void close() {
+        over = true;
+    }
+
+    /** What has ended the run; empty if no error has. */
+    Optional<NodeFailure> failure() {
+        // Read first: it is written after the cause that it belongs to.
+        boolean staysStopped = permanent;
+        return Optional.ofNullable(cause)
+                .map(of -> new NodeFailure(of, Instant.ofEpochMilli(timeMillis), staysStopped));
+    }
+
+    private void run() {
+        Throwable failure = cause;
+        synchronized (node) {
+            if (failure != null && node.isRunOf(this)) {
+                recover(failure);
+            } else {
+                // The application has stopped it meanwhile.
+                permanent = true;
+            }
+        }
+    }
+
+    /** A step that fails is given up, be it a line of the log or a part of the stop: the others matter more. */
+    private void recover(Throwable failure) {
+        Ending steps = new Ending();
+        permanent = node.hasLeft() || !mayRestartAfter(failure);
+        steps.step(() -> logEnd(failure));
+        steps.step(() -> node.stop(Duration.ZERO));
+        if (permanent) {
+            return;
+        }
+        try {
+            node.start();
+        } catch (RuntimeException | Error e) {
+            cause = e;
+            permanent = true;
+            if (failure instanceof OutOfMemoryError) {
+                outOfMemory.failed(e);
+            } else {
+                logEnd(e);
+            }
+        }
+    }
+
+    private boolean mayRestartAfter(Throwable failure) {
+        return failure instanceof OutOfMemoryError
+                || (LinkageProblem.in(failure).isEmpty() && limit.tryAcquire(System.nanoTime()));
+    }
+
+    private void logEnd(Throwable failure) {
+        if (permanent) {
+            log.atError()
+                    .setCause(failure)
+                    .log("The node has failed, and stays stopped: {}", failure().orElseThrow());
+        } else if (failure instanceof OutOfMemoryError) {
+            outOfMemory.begins(failure);
+        } else {
+            log.atError().setCause(failure).log("The node has failed, and restarts");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package io.barrel.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.barrel.p2p.wire.NodeId;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node whose class loader does not find one class. */
+class MissingClassTests extends LocalNodesTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"org.bouncycastle.asn1.x509.V3TBSCertificateGenerator", "io.netty.channel.WriteBufferWaterMark"})
+    void startFailsWithTheJarAndLeavesNothingOpen(String hidden) throws Exception {
+        try (Hiding loader = new Hiding(hidden)) {
+            assertThatThrownBy(() -> loader.start(base, List.of()))
+                    .cause()
+                    .hasMessageContainingAll("A class is missing or incompatible", hidden, ".jar")
+                    .extracting("kind")
+                    .hasToString("INCOMPATIBLE_LIBRARY");
+        }
+        assertThat(start("lacking").p2p.node()).isPresent();
+    }
+
+    /** Needed in a step of the handshake, a listener of a future, a handler of a stream, and a task of a connection. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "org.bouncycastle.crypto.signers.Ed25519Signer",
+                "io.barrel.p2p.transport.quic.FrameReader",
+                "io.barrel.p2p.transport.quic.StreamPreamble",
+                "io.barrel.p2p.transport.quic.Authentication",
+                "io.barrel.p2p.node.NodeFrames"
+            })
+    void classThatOnlyALinkNeedsStopsTheNode(String hidden) throws Exception {
+        LocalNode other = start("other");
+        try (Hiding loader = new Hiding(hidden);
+                AutoCloseable lacking = loader.start(base, List.of(other.contact()))) {
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(((Supplier<?>) lacking).get())
+                            .asString()
+                            .contains("NoClassDefFoundError", hidden));
+        }
+    }
+
+    /** Runs in the other class loader. Supplies the failure of its node. */
+    public static final class Program implements AutoCloseable, Supplier<String> {
+
+        private final BarrelP2p node;
+
+        public Program(Path base, List<String> contacts) {
+            node = BarrelP2p.create(BarrelP2pConfig.builder()
+                    .nodeName(NodeId.of("lacking@test"))
+                    .bindAddress("127.0.0.1")
+                    .dataDir(base.resolve("lacking"))
+                    .contactNodes(contacts)
+                    .build());
+            node.start();
+        }
+
+        @Override
+        public String get() {
+            return node.node().isPresent()
+                    ? "runs"
+                    : node.failure().map(NodeFailure::problem).orElse("stopped");
+        }
+
+        @Override
+        public void close() {
+            node.close();
+        }
+    }
+
+    /** Loads the core anew, and shares the libraries of the test. */
+    private static final class Hiding extends URLClassLoader {
+
+        private final String hidden;
+
+        Hiding(String hidden) {
+            super(new URL[] {location(BarrelP2p.class), location(Program.class)}, Hiding.class.getClassLoader());
+            this.hidden = hidden;
+        }
+
+        private static URL location(Class<?> type) {
+            return type.getProtectionDomain().getCodeSource().getLocation();
+        }
+
+        AutoCloseable start(Path base, List<String> contacts) throws ReflectiveOperationException {
+            return (AutoCloseable)
+                    loadClass(Program.class.getName()).getConstructors()[0].newInstance(base, contacts);
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (name.equals(hidden)) {
+                throw new ClassNotFoundException(name);
+            }
+            if (!name.startsWith("io.barrel.") || name.startsWith("io.barrel.p2p.shaded.")) {
+                return super.loadClass(name, resolve);
+            }
+            synchronized (getClassLoadingLock(name)) {
+                Class<?> loaded = findLoadedClass(name);
+                return loaded == null ? findClass(name) : loaded;
+            }
+        }
+    }
+}
