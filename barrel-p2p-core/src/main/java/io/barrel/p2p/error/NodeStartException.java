@@ -52,7 +52,7 @@ public final class NodeStartException extends RuntimeException {
         NATIVE_LIBRARY_MISSING,
         /** The Java runtime lacks a module, or the version of Spring Boot is not supported. */
         UNSUPPORTED_RUNTIME,
-        /** A class of a library is missing, or is of a version that does not fit. The cause is a {@link LinkageError}. */
+        /** A library is missing, or is of a version that does not fit. The cause, if any, is a {@link LinkageError}. */
         INCOMPATIBLE_LIBRARY,
         /** Another error stopped the node while the application was starting, and restarts did not help. */
         UNEXPECTED_ERROR

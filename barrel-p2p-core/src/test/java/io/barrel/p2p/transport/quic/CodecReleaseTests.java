@@ -1,8 +1,11 @@
 package io.barrel.p2p.transport.quic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.error.NodeStartException;
 import io.netty.incubator.codec.quic.QLogConfiguration;
 import io.netty.incubator.codec.quic.QuicChannelOption;
 import java.io.IOException;
@@ -13,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CodecReleaseTests {
 
@@ -36,6 +41,22 @@ class CodecReleaseTests {
     })
     void onlyKnownReleasesRetireConnectionIdsSafely(String version, boolean safely) {
         assertThat(new CodecRelease(version).retiresConnectionIdsSafely()).isEqualTo(safely);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"4.2.1.Final", "4.2.9.Final", "4.2.10.Final"})
+    void maintainedCodecThatLacksMethodsFailsTheStart(String version) {
+        assertThatExceptionOfType(NodeStartException.class)
+                .isThrownBy(new CodecRelease(version)::requireSupported)
+                .withMessageContainingAll(version, "4.2.11")
+                .satisfies(failure -> assertThat(failure.remedy()).contains("netty.version"));
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = {"0.0.75.Final", "4.2.11.Final", "5.0.0.Alpha1", "latest"})
+    void otherReleasesAreAccepted(String version) {
+        assertThatNoException().isThrownBy(new CodecRelease(version)::requireSupported);
     }
 
     /** Judged by the frames that the peer's own QUIC library has logged. */
