@@ -1,0 +1,5 @@
+def project = evaluate(new File(basedir, '../../../../../src/it/pre-release/shop/support.groovy'))
+def jar = new File(basedir, 'target/app.jar')
+
+project.assertOldestVersions(jar, 'The core alone', 'maintained')
+project.runShop([jar, jar]) { nodes -> nodes*.awaitLog('The meters are bound') }
