@@ -106,6 +106,7 @@ final class QuicTransport implements TransportProvider.Bound {
 
     private static QuicTransport setUp(TransportConfig config, HostResolver.Names names) {
         NativeLibrary.require();
+        AllocatorFinalizer.preload();
         UdpSocket udp = UdpSocket.bind(config);
         try {
             QuicTransport transport = new QuicTransport(config, udp, names);
