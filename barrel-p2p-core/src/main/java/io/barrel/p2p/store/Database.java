@@ -145,8 +145,10 @@ final class Database implements AutoCloseable {
                 throw error;
             }
             throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e.getCause());
-        } catch (ReflectiveOperationException e) {
+        } catch (ClassNotFoundException e) {
             throw new SQLException("org.xerial:sqlite-jdbc is not on the class path", e);
+        } catch (ReflectiveOperationException e) {
+            throw new SQLException("the version of org.xerial:sqlite-jdbc on the class path is not supported", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.store;
 
+import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.loop.Executors;
 import io.barrel.p2p.loop.Limit;
 import io.barrel.p2p.loop.Request;
@@ -242,7 +243,10 @@ public final class StoreWriter {
         } catch (RuntimeException | Error e) {
             // Such as a library that this platform does not have, or a lack of memory. Without a result, nothing
             // would be written any more.
-            return Result.of(new StoreException(Reason.FAILED, "Nothing can be written to disk: " + e, e));
+            String why = LinkageProblem.in(e)
+                    .map(linkage -> linkage.problem() + " " + linkage.remedy())
+                    .orElseGet(e::toString);
+            return Result.of(new StoreException(Reason.FAILED, "Nothing can be written to disk: " + why, e));
         }
     }
 

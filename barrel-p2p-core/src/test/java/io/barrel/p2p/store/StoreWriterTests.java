@@ -204,6 +204,18 @@ class StoreWriterTests {
     }
 
     @Test
+    void missingClassIsNamedWithItsJar() {
+        store.error = new NoClassDefFoundError("org/sqlite/Gone");
+        writer.keep(keep("a", 1, "one"));
+        CompletableFuture<Void> stored = writer.stored(PART);
+        pass(0);
+        assertThat(stored)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContaining("its package is in sqlite-jdbc-");
+    }
+
+    @Test
     void megabyteDoesNotWait() {
         String large = "x".repeat(ReplicaEntry.MAX_VALUE);
         for (int i = 0; i <= StoreWriter.MAX_GATHERED / ReplicaEntry.MAX_VALUE; i++) {
