@@ -12,7 +12,7 @@
     <groupId>com.example</groupId>
     <artifactId>boot-4.0</artifactId>
     <version>1</version>
-    <description>What web-actuator does, on the oldest Spring Boot that is supported.</description>
+    <description>What web-actuator does, on Spring Boot 4.0.</description>
 
     <properties>
         <java.version>17</java.version>

@@ -1,8 +1,10 @@
 def project = evaluate(new File(basedir, '../../../../../src/it/pre-release/shop/support.groovy'))
+def missingMembers = evaluate(project.source('src/it/pre-release/shop/linkage.groovy'))
 def (incubator, maintained) = ['incubator', 'maintained'].collect { new File(basedir, "target/${it}.jar") }
 
 project.assertOldestVersions(incubator, 'With the starter', 'maintained')
 project.assertOldestVersions(maintained, 'With the starter', 'incubator')
+assert missingMembers(incubator) + missingMembers(maintained) == []
 
 project.runShop([incubator, maintained]) { nodes ->
     nodes[1].awaitLog('Using the QUIC codec netty-codec-quic')

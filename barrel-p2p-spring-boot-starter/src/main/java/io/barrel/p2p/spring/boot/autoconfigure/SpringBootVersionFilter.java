@@ -45,7 +45,7 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
                 throw new NodeStartException(
                         NodeStartException.Kind.UNSUPPORTED_RUNTIME,
                         "Barrel P2P needs Spring Boot 4, and this application runs on Spring Boot " + version + ".",
-                        "Upgrade to Spring Boot 4.0 or later. Until then, set barrel.p2p.enabled=false to start"
+                        "Upgrade to Spring Boot 4.0.4 or later. Until then, set barrel.p2p.enabled=false to start"
                                 + " without a node.",
                         null);
             }
