@@ -238,7 +238,15 @@
                         </goals>
                         <configuration>
                             <target>
-                                <echo file="${project.build.directory}/jarjar.rules" message="rule com.google.protobuf.** ${protobuf.package}.@1"/>
+                                <!-- The classes that we use, and what these need. The compiler reports one that is missing here. -->
+                                <echo file="${project.build.directory}/jarjar.rules">rule com.google.protobuf.** ${protobuf.package}.@1
+keep com.google.protobuf.Generated
+keep com.google.protobuf.GeneratedFile
+keep com.google.protobuf.GeneratedMessage
+keep com.google.protobuf.RuntimeVersion
+keep com.google.protobuf.UnsafeByteOperations
+keep com.google.protobuf.RepeatedFieldBuilder
+keep com.google.protobuf.MapEntry</echo>
                                 <java classname="com.eed3si9n.jarjar.Main" classpathref="maven.plugin.classpath" fork="true" failonerror="true">
                                     <arg value="process"/>
                                     <arg file="${project.build.directory}/jarjar.rules"/>
