@@ -2,6 +2,8 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.NodeStartException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
@@ -11,9 +13,11 @@ import org.springframework.core.env.Environment;
 /**
  * Keeps the starter's auto-configurations from being loaded on Spring Boot 3, where any of them could fail with a
  * {@code NoClassDefFoundError}. The start fails with the version instead, unless the node is turned off. Uses only what
- * Spring Boot 3 has, too.
+ * Spring Boot 3 has, too. Warns on the first releases of Spring Boot 4, where most of the starter works.
  */
 final class SpringBootVersionFilter implements AutoConfigurationImportFilter, EnvironmentAware {
+
+    private static final Logger log = LoggerFactory.getLogger(SpringBootVersionFilter.class);
 
     private static final String OURS = "io.barrel.p2p.spring.boot.";
 
@@ -31,7 +35,13 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
 
     @Override
     public void setEnvironment(Environment environment) {
-        enabled = isSupported() || !"false".equalsIgnoreCase(environment.getProperty("barrel.p2p.enabled"));
+        enabled = !"false".equalsIgnoreCase(environment.getProperty("barrel.p2p.enabled"));
+        if (enabled && version != null && version.matches("4\\.0\\.[0-3](-.*)?")) {
+            log.atWarn()
+                    .log(
+                            "Spring Boot {} is too old for Barrel P2P: reading a payload with unknown enum values or subtypes needs Jackson 3.1, and clearing all caches Spring 7.0.2. Upgrade to Spring Boot 4.0.4 or later",
+                            version);
+        }
     }
 
     @Override

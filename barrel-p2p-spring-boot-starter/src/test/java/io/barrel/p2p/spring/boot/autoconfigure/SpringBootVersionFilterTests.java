@@ -7,11 +7,15 @@ import static org.mockito.Mockito.mock;
 import io.barrel.p2p.error.NodeStartException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurationImportFilter;
 import org.springframework.boot.autoconfigure.AutoConfigurationMetadata;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.support.SpringFactoriesLoader;
 import org.springframework.mock.env.MockEnvironment;
 
@@ -38,6 +42,16 @@ class SpringBootVersionFilterTests {
     @ValueSource(strings = {"4.0.0", "4.2.0-SNAPSHOT", "10.0.0"})
     void laterOrUnknownVersionPasses(@Nullable String version) {
         assertThat(match(version)).containsOnly(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4.0.0, true", "4.0.0-RC1, true", "4.0.3, true", "4.0.4, false", "4.0.10, false", "4.1.0, false"})
+    @ExtendWith(OutputCaptureExtension.class)
+    void releasesBefore404GetAWarning(String version, boolean warned, CapturedOutput output) {
+        assertThat(match(version)).containsOnly(true);
+
+        assertThat(output.getAll().contains("Spring Boot " + version + " is too old"))
+                .isEqualTo(warned);
     }
 
     @Test
