@@ -1,5 +1,6 @@
 package io.barrel.p2p.transport.quic;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.transport.CloseReason;
@@ -45,6 +46,8 @@ final class TestNode implements TransportListener, AutoCloseable {
 
     final List<Integer> drained = new CopyOnWriteArrayList<>();
 
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
     /** What to do with a frame besides remembering it. */
     volatile Function<Received, Boolean> onFrame = received -> true;
 
@@ -67,9 +70,7 @@ final class TestNode implements TransportListener, AutoCloseable {
                         builder.retryAbove,
                         PathConfig.DEFAULT,
                         builder.relay,
-                        error -> {
-                            throw error;
-                        }),
+                        failures::add),
                 builder.names);
         transport.open(authenticator, this);
     }
@@ -238,5 +239,6 @@ final class TestNode implements TransportListener, AutoCloseable {
     @Override
     public void close() {
         transport.close(CloseReason.SHUTDOWN, 500);
+        assertThat(failures).as("errors that would have stopped the node").isEmpty();
     }
 }
