@@ -113,7 +113,8 @@ final class SharedSocket extends AbstractChannel {
         do {
             long bytes = 0;
             while (in.current() instanceof DatagramPacket packet) {
-                if (!elsewhere.test(packet)) {
+                // The codec of Netty 4.2 writes an empty packet to learn when a closed connection is flushed.
+                if (packet.content().isReadable() && !elsewhere.test(packet)) {
                     Channel next = sockets.towards(packet.recipient());
                     if (next != udp) {
                         udp.flush();

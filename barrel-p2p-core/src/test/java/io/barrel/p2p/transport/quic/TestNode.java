@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,11 @@ final class TestNode implements TransportListener, AutoCloseable {
 
     /** What to do with a frame besides remembering it. */
     volatile Function<Received, Boolean> onFrame = received -> true;
+
+    /** Takes the packets of links over other nodes. */
+    volatile BiConsumer<Route, ByteBuffer> onRelay = (route, packet) -> {
+        throw new AssertionError("this test dials over no other node");
+    };
 
     volatile @Nullable Thread lastCaller;
 
@@ -228,7 +234,7 @@ final class TestNode implements TransportListener, AutoCloseable {
 
     @Override
     public void relay(Route route, ByteBuffer packet) {
-        throw new AssertionError("nothing here dials over other nodes");
+        onRelay.accept(route, packet);
     }
 
     @Override
