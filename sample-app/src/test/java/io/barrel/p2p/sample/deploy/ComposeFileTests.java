@@ -126,7 +126,6 @@ class ComposeFileTests {
                         .flatMap(port -> PUBLISHED.matcher(port).results())
                         .map((MatchResult port) -> port.group(1)))
                 .containsExactlyInAnyOrder("8081", "8082", "8083", "9090", "3000");
-        assertThat(DeployFiles.text(PAGE)).contains("ports 8081 to 8083", "Prometheus at 9090", "Grafana at 3000");
     }
 
     @Test

@@ -24,7 +24,7 @@ class CodeInPagesTests {
     private static final Pattern DEPENDENCY = Pattern.compile("(?s)<dependency>.*?</dependency>");
     private static final Pattern FENCE = Pattern.compile("(?m)^ *```(\\S*)$");
 
-    /** Of which each has a test, here or in PropertiesInPagesTests, DocumentedCommandsTests or DatabasePageTests, but for the first four, which are shown only. */
+    /** The first four are only shown; the others are checked here, by PropertiesInPagesTests or by the test of their page. */
     private static final Set<String> LANGUAGES =
             Set.of("", "text", "promql", "dockerfile", "console", "java", "json", "properties", "sql", "xml", "yaml");
 

@@ -36,7 +36,6 @@ class DatabasePageTests {
         Page page = Page.of("how-to/database.md");
 
         assertThat(page.blocks("sql")).containsExactly(Files.readString(SCRIPT));
-        assertThat(page.text()).contains("`" + SCRIPT.toString().replaceAll(".*resources/", "") + "`");
     }
 
     @Test

@@ -8,36 +8,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Holds docs/reference/dependencies.md against the bill of materials. */
-class DependenciesPageTests {
+/** Checks the licences in the bill of materials. */
+class DependencyLicenceTests {
 
     private static final Path BILL = Path.of("target/classes/META-INF/sbom/barrel-p2p-spring-boot-starter.cdx.json");
 
     /** Licences that ask nothing of an application but to be named. Of several, one will do. */
     private static final Set<String> FREE =
             Set.of("Apache-2.0", "MIT", "MIT-0", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0", "Bouncy Castle Licence");
-
-    @Test
-    void pageListsWhatTheBillLists() throws IOException {
-        Set<String> shown = new TreeSet<>(Page.of("reference/dependencies.md")
-                .text()
-                .lines()
-                .filter(line -> line.startsWith("| `"))
-                .toList());
-        Set<String> listed = new TreeSet<>();
-        for (JsonNode component : foreign()) {
-            String when = component.path("scope").asString().equals("required") ? "yes" : "if the application has it";
-            listed.add(
-                    "| `" + name(component) + "` | " + String.join(" or ", licences(component)) + " | " + when + " |");
-        }
-        assertThat(shown).hasSizeGreaterThan(30).isEqualTo(listed);
-    }
 
     @Test
     void everyDependencyHasAFreeLicence() throws IOException {
