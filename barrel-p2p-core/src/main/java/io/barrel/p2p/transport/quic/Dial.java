@@ -5,6 +5,7 @@ import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.transport.DialFailure;
 import io.barrel.p2p.transport.DialRequest;
+import io.barrel.p2p.transport.HandshakeDriver;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * One dial request: resolves the host, tries its addresses, gives the first QUIC connection that is up to authentication and
  * closes the others. If another node than the wanted one is there, it goes on with the other addresses. Ends exactly once.
  */
-final class Dial {
+final class Dial implements HandshakeDriver.DialHandle {
 
     private static final Logger log = LoggerFactory.getLogger(Dial.class);
 
@@ -64,12 +65,14 @@ final class Dial {
         this.deadline = loop.now() + boundMillis;
     }
 
-    DialRequest request() {
+    @Override
+    public DialRequest request() {
         return request;
     }
 
     /** The cookies that the node which is authenticating has refused within this dial. */
-    List<Cookie> refusedCookies() {
+    @Override
+    public List<Cookie> refusedCookies() {
         return authenticating != null && authenticating.remote().equals(refusedBy) ? refusedCookies : List.of();
     }
 
@@ -203,7 +206,8 @@ final class Dial {
     }
 
     /** The authentication failed: the wanted node may be at another address. */
-    void failed(DialFailure failure) {
+    @Override
+    public void failed(DialFailure failure) {
         boolean wanted = failure.answered() && request.expected() != null;
         if (ended || wanted || attempts == null || deadline - loop.now() <= 0) {
             end(failure);
@@ -227,7 +231,8 @@ final class Dial {
     /**
      * The node that answered refused the cookie, and may accept another: it is dialled once more, with the whole bound.
      */
-    void again(List<Cookie> refused) {
+    @Override
+    public void redial(List<Cookie> refused) {
         if (ended || authenticating == null) {
             return;
         }

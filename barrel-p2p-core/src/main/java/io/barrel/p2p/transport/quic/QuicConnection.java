@@ -190,7 +190,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
 
     private void budgetExpired() {
         if (authentication != null) {
-            authentication.budgetExpired();
+            authentication.onTimeout();
         } else {
             close(CloseReason.AUTHENTICATION, "the QUIC handshake did not end within the handshake budget");
         }
@@ -324,7 +324,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         }
         connections.closed(this);
         if (authentication != null) {
-            authentication.connectionEnded(end, detail);
+            authentication.onClosed(end, detail, connections.isClosing());
         } else if (dial != null) {
             dial.attemptEnded(this, detail);
         }

@@ -142,7 +142,7 @@ final class MemoryConnection {
 
     private void budgetExpired() {
         if (authentication != null) {
-            authentication.budgetExpired();
+            authentication.onTimeout();
         } else {
             close(CloseReason.AUTHENTICATION, "the connection was not up within the handshake budget");
         }
@@ -306,7 +306,7 @@ final class MemoryConnection {
         if (link != null) {
             link.ended(end);
         } else if (authentication != null) {
-            authentication.connectionEnded(end, detail);
+            authentication.onClosed(end, detail, transport.isClosing());
         }
         transport.checkClosed();
     }

@@ -4,12 +4,13 @@ import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.DialFailure;
 import io.barrel.p2p.transport.DialRequest;
+import io.barrel.p2p.transport.HandshakeDriver;
 import io.barrel.p2p.transport.Loop;
 import java.util.ArrayList;
 import java.util.List;
 
 /** One dial: repeats its first packet until it is answered or the time is up. Ends exactly once. */
-final class MemoryDial {
+final class MemoryDial implements HandshakeDriver.DialHandle {
 
     /** A lost first packet is sent again after a second, then after two: RFC 9002, section 6.2.2. */
     private static final long[] KNOCKS = {0, 1_000, 3_000};
@@ -33,17 +34,18 @@ final class MemoryDial {
         this.connection = new MemoryConnection(transport, request.address(), this);
     }
 
-    DialRequest request() {
+    @Override
+    public DialRequest request() {
         return request;
     }
 
-    /** The cookies that the peer has refused in this dial. */
-    List<Cookie> refusedCookies() {
+    @Override
+    public List<Cookie> refusedCookies() {
         return refusedCookies;
     }
 
-    /** The peer refused the cookie, and may accept another. */
-    void again(List<Cookie> refused) {
+    @Override
+    public void redial(List<Cookie> refused) {
         if (!ended) {
             refusedCookies = refused;
             connection = new MemoryConnection(transport, request.address(), this);
@@ -86,7 +88,8 @@ final class MemoryDial {
         connection.close(CloseReason.NONE, "the dial was given up");
     }
 
-    void failed(DialFailure failure) {
+    @Override
+    public void failed(DialFailure failure) {
         if (end()) {
             transport.listener().dialFailed(request, failure);
         }
