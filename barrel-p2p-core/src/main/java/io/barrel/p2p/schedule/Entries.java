@@ -1,7 +1,9 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.schedule.JobOperationException.Reason;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +15,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The entries of one topic by name. On the loop, except for {@link #all}. */
-final class Entries implements JobBook {
+final class Entries {
 
     /**
      * When a node creates a job that it does not know, the revision is this number minus the time of day. So the
@@ -58,6 +60,10 @@ final class Entries implements JobBook {
         this.writes = writes;
     }
 
+    String topic() {
+        return topic;
+    }
+
     /** All entries. Any thread may read them. */
     Map<String, ScheduleEntry> all() {
         return entries;
@@ -97,29 +103,55 @@ final class Entries implements JobBook {
         return ports.wallMillis().getAsLong();
     }
 
-    @Override
-    public @Nullable ScheduleEntry entry(String name) {
+    @Nullable
+    ScheduleEntry entry(String name) {
         return entries.get(name);
     }
 
-    @Override
-    public void progress(ScheduleEntry before, JobState state) {
+    /** The state of that name; null if there is no entry, or this version cannot read it. */
+    @Nullable
+    JobState state(String name) {
+        ScheduleEntry entry = entries.get(name);
+        return entry == null ? null : entry.state();
+    }
+
+    /**
+     * Writes a new state. It loses to what users write, whether or not this node has seen that. The first state of a
+     * name loses to any entry that other nodes have.
+     */
+    void update(String name, JobState state) {
+        ScheduleEntry before = entries.get(name);
+        if (before == null) {
+            put(name, Math.max(0, CREATED - wall()), 0, state);
+            return;
+        }
         long kept = keptMillis.applyAsLong(state);
         boolean isKept = kept == 0 || before.forgottenFrom() - wall() >= kept - MARGIN_MILLIS;
         if (!isKept || !state.equals(before.state())) {
             int step = before.step() + 1;
             // After the greatest step comes the first one of the next revision.
-            put(before.name(), before.revision() + (step == 0 ? 1 : 0), step, state);
+            put(name, before.revision() + (step == 0 ? 1 : 0), step, state);
         }
     }
 
-    @Override
-    public void create(String name, JobState state) {
-        put(name, Math.max(0, CREATED - wall()), 0, state);
+    /** Asks the node that runs a job or a reminder to interrupt it. What ends the run meanwhile takes precedence. */
+    Answer requestInterrupt(String name) {
+        JobState state = state(name);
+        if (!isSynchronized()) {
+            return Reason.NOT_SYNCHRONIZED.answer();
+        }
+        if (state == null || !state.isRunning()) {
+            return Reason.NOT_RUNNING.answer();
+        }
+        if (!state.attempt().supervised()) {
+            return Reason.EARLIER_RELEASE.answer();
+        }
+        update(name, state.interrupted());
+        return Answer.DONE;
     }
 
-    @Override
-    public void declare(String name, JobState state) {
+    /** Writes a new definition. It wins over every entry that other nodes write before they receive it. */
+    void declare(String name, JobState state) {
         put(name, ports.clock().now(), 0, state);
     }
 
@@ -149,14 +181,14 @@ final class Entries implements JobBook {
                 : ScheduleCodec.runs(LastRuns.with(ScheduleCodec.runs(before.runs()), ended));
     }
 
-    @Override
-    public long reached(String name) {
+    /** The latest tick that is finished, as far as this node knows; 0 if there is none. */
+    long reached(String name) {
         Reached latest = reached.get(name);
         return latest == null ? 0 : latest.tick();
     }
 
-    @Override
-    public boolean isSynchronized() {
+    /** Whether this node knows what the others know. Then a job without an entry is a new one. */
+    boolean isSynchronized() {
         return isSynchronized.getAsBoolean();
     }
 }

@@ -39,7 +39,7 @@ final class JobKeeper {
     private static final ClaimOptions SEAT = new ClaimOptions(1, Placement.SPREAD, false, Failover.LEVEL, false, 1, 0);
 
     private final PartPorts ports;
-    private final JobBook book;
+    private final Entries book;
     private final ClaimView claims;
     private final Agenda<String> agenda;
     private final Consumer<PartOutput> outputs;
@@ -57,7 +57,7 @@ final class JobKeeper {
     JobKeeper(
             PartPorts ports,
             long maxSkewMillis,
-            JobBook book,
+            Entries book,
             ClaimView claims,
             OwnRuns runs,
             Agenda<String> agenda,
@@ -75,7 +75,8 @@ final class JobKeeper {
                 runs,
                 agenda,
                 new Failover(ports, claims, NAMES::group, outputs),
-                new Notices());
+                this::requestPlan,
+                outputs);
         this.turnedOff = new TurnedOffJobs(ports, book, claims, agenda);
     }
 
@@ -126,13 +127,8 @@ final class JobKeeper {
 
     /** Whether somebody has paused a job or turned it off, so that it needs no node. */
     boolean isStopped(String name) {
-        JobState state = state(name);
+        JobState state = book.state(name);
         return state != null && (state.control().off() || state.control().paused());
-    }
-
-    private @Nullable JobState state(String name) {
-        ScheduleEntry entry = book.entry(name);
-        return entry == null ? null : entry.state();
     }
 
     Answer operate(ScheduleCommand.Operate command) {
@@ -213,20 +209,18 @@ final class JobKeeper {
     /** Puts back the progress that the writer of a new revision had not heard of. */
     private void restore(String name) {
         JobState before = replaced.remove(name);
-        ScheduleEntry entry = book.entry(name);
-        JobState state = entry == null ? null : entry.state();
+        JobState state = book.state(name);
         JobState restored = before == null || state == null ? null : Redefinition.restoredJob(before, state, wall());
-        if (entry != null && restored != null) {
-            book.progress(entry, restored);
+        if (restored != null) {
+            book.update(name, restored);
         }
     }
 
     /** A node that could not see this one has marked the job as off. */
     private void keepOn(String name) {
-        ScheduleEntry entry = book.entry(name);
-        JobState state = entry == null ? null : entry.state();
-        if (entry != null && state != null && state.control().off() && book.isSynchronized()) {
-            book.progress(entry, state.with(state.control().withOff(false)));
+        JobState state = book.state(name);
+        if (state != null && state.control().off() && book.isSynchronized()) {
+            book.update(name, state.with(state.control().withOff(false)));
         }
     }
 
@@ -257,7 +251,7 @@ final class JobKeeper {
 
     private void takePart(OwnJob job) {
         ScheduleEntry entry = book.entry(job.name);
-        JobState state = entry == null ? null : entry.state();
+        JobState state = book.state(job.name);
         boolean same = state == null || state.declaration().equals(job.declaration);
         if (entry != null && !same && job.said && now < job.insistUntil && isOutdated(job, entry.writer())) {
             job.said = false;
@@ -344,31 +338,10 @@ final class JobKeeper {
         }
     }
 
-    /** Tells the client what to do for jobs. */
-    private final class Notices implements TaskCalls {
-
-        @Override
-        public void ask(Task job, long after, long wallMillis) {
-            JobState state = state(job.name);
-            tell(new ScheduleNotice.Asked(
-                    job.name,
-                    after,
-                    wallMillis,
-                    state == null || after == 0 ? null : state.control().former()));
-        }
-
-        @Override
-        public void run(Task job, Turn turn) {
-            tell(new ScheduleNotice.Run(job.name, turn.scheduledFor(), turn.attempt(), turn.missed()));
-        }
-
-        @Override
-        public void intervene(String job, Intervention intervention) {
-            tell(new ScheduleNotice.Intervene(job, intervention));
-        }
-
-        private void tell(ScheduleNotice notice) {
-            outputs.accept(new PartOutput.Notify(notice));
-        }
+    private void requestPlan(Task job, long after, long wallMillis) {
+        JobState state = book.state(job.name);
+        FormerRecurrence former =
+                state == null || after == 0 ? null : state.control().former();
+        outputs.accept(new PartOutput.Notify(new ScheduleNotice.Asked(job.name, after, wallMillis, former)));
     }
 }

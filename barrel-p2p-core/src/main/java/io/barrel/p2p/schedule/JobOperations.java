@@ -8,7 +8,7 @@ import io.barrel.p2p.schedule.JobOperationException.Reason;
 import java.util.List;
 
 /** Carries out what operators ask for, on any node, by writing the entry of the job. On the loop. */
-record JobOperations(PartPorts ports, JobBook book, ClaimView claims) {
+record JobOperations(PartPorts ports, Entries book, ClaimView claims) {
 
     /** What an operator can ask for. */
     enum Operation {
@@ -19,8 +19,7 @@ record JobOperations(PartPorts ports, JobBook book, ClaimView claims) {
     }
 
     Answer apply(String job, Operation operation) {
-        ScheduleEntry entry = book.entry(job);
-        JobState state = entry == null ? null : entry.state();
+        JobState state = book.state(job);
         if (!book.isSynchronized()) {
             return Reason.NOT_SYNCHRONIZED.answer();
         }
@@ -31,7 +30,7 @@ record JobOperations(PartPorts ports, JobBook book, ClaimView claims) {
         long now = ports.wallMillis().getAsLong();
         return switch (operation) {
             case RUN -> nodes.isEmpty() ? Reason.NO_NODE.answer() : run(job, state, now);
-            case INTERRUPT -> interrupt(book, job);
+            case INTERRUPT -> book.requestInterrupt(job);
             case PAUSE ->
                 nodes.stream().anyMatch(Failover::isEarlierRelease)
                         ? Reason.EARLIER_RELEASE.answer()
@@ -41,7 +40,7 @@ record JobOperations(PartPorts ports, JobBook book, ClaimView claims) {
     }
 
     private Answer run(String job, JobState state, long now) {
-        if (state.runner() != null) {
+        if (state.isRunning()) {
             return Reason.RUNNING.answer();
         }
         Turn turn = state.turn();
@@ -60,23 +59,6 @@ record JobOperations(PartPorts ports, JobBook book, ClaimView claims) {
                 state.with(state.previous(), turn)
                         .with(state.control().withRequested(turn.scheduledFor()))
                         .retried(now, Attempt.NONE));
-        return Answer.DONE;
-    }
-
-    /** Asks the node that runs a job or a reminder to interrupt it. What ends the run meanwhile takes precedence. */
-    static Answer interrupt(TaskBook book, String name) {
-        ScheduleEntry entry = book.entry(name);
-        JobState state = entry == null ? null : entry.state();
-        if (!book.isSynchronized()) {
-            return Reason.NOT_SYNCHRONIZED.answer();
-        }
-        if (entry == null || state == null || state.runner() == null) {
-            return Reason.NOT_RUNNING.answer();
-        }
-        if (!state.attempt().supervised()) {
-            return Reason.EARLIER_RELEASE.answer();
-        }
-        book.progress(entry, state.interrupted());
         return Answer.DONE;
     }
 

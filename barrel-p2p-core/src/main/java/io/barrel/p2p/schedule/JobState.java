@@ -46,6 +46,27 @@ record JobState(
     /** A run that no tick follows is reported after this time. */
     private static final long LIMIT_WITHOUT_TICK_MILLIS = 60_000;
 
+    /**
+     * Where the present occurrence is in its life, as all nodes see it. While it runs, its node has a {@link TaskRun}.
+     *
+     * <pre>
+     * phase          event                                     method    next phase
+     * SCHEDULED      the next tick is computed                 planned   SCHEDULED
+     * SCHEDULED      it is due, and a thread is free           begun     RUNNING
+     * SCHEDULED      an operator or a failover requests a run  retried   RETRY_PENDING
+     * RUNNING        success, or the last attempt fails        ended     SCHEDULED, the next tick
+     * RUNNING        an attempt fails or is put back           ended     RETRY_PENDING
+     * RUNNING        its node is gone                          orphaned  RETRY_PENDING; the third time SCHEDULED
+     * RETRY_PENDING  the backoff is over                       begun     RUNNING
+     * RETRY_PENDING  it is too late                            givenUp   SCHEDULED, the next tick
+     * </pre>
+     */
+    enum Phase {
+        SCHEDULED,
+        RUNNING,
+        RETRY_PENDING
+    }
+
     /** A state with nothing but what e3651f1 knows. */
     JobState(
             Declaration declaration,
@@ -123,9 +144,21 @@ record JobState(
                 attempt.interrupted());
     }
 
+    /** The phase, which the wire format holds as {@code runner} and {@code notBefore}. */
+    Phase phase() {
+        if (runner != null) {
+            return Phase.RUNNING;
+        }
+        return notBefore == 0 ? Phase.SCHEDULED : Phase.RETRY_PENDING;
+    }
+
+    boolean isRunning() {
+        return phase() == Phase.RUNNING;
+    }
+
     /** Whether a reminder does not come again. */
     boolean isOver() {
-        return runner == null && due() == 0;
+        return !isRunning() && due() == 0;
     }
 
     /** Whether a reminder is over because its last occurrence failed too often. */
@@ -141,7 +174,7 @@ record JobState(
     @Nullable
     JobState atOnce(long now) {
         Turn next;
-        if (runner != null || (isOver() && !isFailed())) {
+        if (isRunning() || (isOver() && !isFailed())) {
             return null;
         } else if (isToRunAgain()) {
             next = turn;
@@ -166,12 +199,12 @@ record JobState(
 
     /** Whether the occurrence was begun, did not succeed, and does not run now. */
     boolean isToRunAgain() {
-        return runner == null && notBefore != 0;
+        return phase() == Phase.RETRY_PENDING;
     }
 
     /** Whether the occurrence runs, or is to run again. */
     boolean isBegun() {
-        return runner != null || notBefore != 0;
+        return phase() != Phase.SCHEDULED;
     }
 
     /** Whether a pause keeps the next attempt from beginning. */
@@ -218,7 +251,7 @@ record JobState(
 
     /** When it runs next after a run that is under way, if any; 0 if that is not known, or never. */
     long next() {
-        return runner == null ? due() : turn.following();
+        return isRunning() ? turn.following() : due();
     }
 
     /**

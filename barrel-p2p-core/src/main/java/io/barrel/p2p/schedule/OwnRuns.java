@@ -1,10 +1,11 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.schedule.TaskRun.State;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,26 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class OwnRuns {
 
     private final Threads threads;
-    private final Map<String, OwnRun> last = new HashMap<>();
+    private final Map<String, TaskRun> last = new HashMap<>();
     private final Set<String> reserved = new HashSet<>();
-    /** Runs that count as ended, though their threads have not returned. */
-    private final Set<String> abandoned = new HashSet<>();
-
     private int underWay;
+    private int abandoned;
     private int taken;
     private boolean used;
-
-    /**
-     * One run.
-     *
-     * @param result how it ended; null while it is running
-     */
-    record OwnRun(long scheduledFor, int attempt, @Nullable Result result) {
-
-        boolean is(long otherScheduledFor, int otherAttempt) {
-            return scheduledFor == otherScheduledFor && attempt == otherAttempt;
-        }
-    }
 
     /** Creates the runs of a node that has not run anything. */
     OwnRuns(Threads threads) {
@@ -57,27 +44,17 @@ final class OwnRuns {
 
     /** Whether a thread of this node is in a job, even for a run that was abandoned. */
     boolean hasThread(String job) {
-        return isUnderWay(job) || abandoned.contains(job);
+        return state(job) != State.FINISHED;
     }
 
     /** Whether a job cannot begin until a run returns that ignores its interrupt. */
     boolean isBlocked(String job) {
-        return abandoned.contains(job) || threads.areAllAbandoned();
+        return state(job) == State.ABANDONED || threads.areAllAbandoned();
     }
 
     /** Whether no thread is in any job. */
     boolean isIdle() {
-        return underWay == 0 && abandoned.isEmpty();
-    }
-
-    /** Ends a run that is under way, but keeps its thread taken until {@link #end}. */
-    void abandon(String job, Result result) {
-        OwnRun run = last.get(job);
-        if (run != null && end(job, run.scheduledFor(), run.attempt(), result)) {
-            abandoned.add(job);
-            take(1);
-            threads.abandoned(1);
-        }
+        return underWay == 0 && abandoned == 0;
     }
 
     /** How many more can begin. */
@@ -104,52 +81,67 @@ final class OwnRuns {
         reserved.clear();
     }
 
-    boolean isUnderWay(String job) {
-        OwnRun run = last.get(job);
-        return run != null && run.result() == null;
+    private State state(String job) {
+        TaskRun run = last.get(job);
+        return run == null ? State.FINISHED : run.state();
     }
 
     int underWay() {
         return underWay;
     }
 
-    void begin(String job, long scheduledFor, int attempt) {
-        last.put(job, new OwnRun(scheduledFor, attempt, null));
+    void begin(String job, TaskRun run) {
+        last.put(job, run);
         underWay++;
         take(1);
     }
 
-    /** Records the end of a run. Returns false if that run was not under way. */
-    boolean end(String job, long scheduledFor, int attempt, Result result) {
-        if (abandoned.remove(job)) {
-            take(-1);
-            threads.abandoned(-1);
-            return false;
-        }
-        OwnRun run = last.get(job);
-        if (run == null || run.result() != null || !run.is(scheduledFor, attempt)) {
-            return false;
-        }
-        last.put(job, new OwnRun(scheduledFor, attempt, result));
+    /** A run has become {@link State#ABANDONED}. Its thread stays taken until {@link #end}. */
+    void onAbandoned() {
         underWay--;
+        abandoned++;
+        threads.abandoned(1);
+    }
+
+    /** The thread of a run has returned. Does nothing if that run has finished. */
+    void end(String job, long scheduledFor, int attempt, Result result) {
+        TaskRun run = last.get(job);
+        if (run != null && (run.state() == State.ABANDONED || (run.isActive() && run.is(scheduledFor, attempt)))) {
+            finish(run, result);
+        }
+    }
+
+    void finish(TaskRun run, Result result) {
+        if (run.isActive()) {
+            underWay--;
+        } else {
+            abandoned--;
+            threads.abandoned(-1);
+        }
         take(-1);
-        return true;
+        run.finish(result);
     }
 
     /** The last run of a job; null if this node has not run it. */
     @Nullable
-    OwnRun last(String job) {
+    TaskRun last(String job) {
         return last.get(job);
     }
 
-    /** The jobs that run. */
-    List<String> jobs() {
-        return last.keySet().stream().filter(this::isUnderWay).sorted().toList();
+    /** The active runs, ordered by name. */
+    Map<String, TaskRun> active() {
+        Map<String, TaskRun> active = new TreeMap<>();
+        last.forEach((job, run) -> {
+            if (run.isActive()) {
+                active.put(job, run);
+            }
+        });
+        return active;
     }
 
     /** Forgets the last run of a job that no longer exists. */
     void forget(String job) {
-        if (!isUnderWay(job)) {
+        if (!hasThread(job)) {
             last.remove(job);
         }
     }

@@ -2,18 +2,20 @@ package io.barrel.p2p.schedule;
 
 import io.barrel.p2p.claim.Pulse;
 import io.barrel.p2p.replica.Agenda;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
-import io.barrel.p2p.schedule.OwnRuns.OwnRun;
 import io.barrel.p2p.schedule.Task.Question;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs jobs or reminders whose seats this node holds: begins the occurrences that are due, and runs again what other
- * nodes did not finish. Without the seat, it begins the attempts that are assigned to this node. On the loop.
+ * Runs the jobs, or the reminders of one topic, whose seats this node holds: starts the occurrences that are due, and
+ * retries what other nodes did not finish. Without the seat, it starts the attempts that are assigned to this node. It
+ * moves the replicated state through {@link JobState.Phase}, and has a {@link TaskRun} for each attempt here. On the loop.
  */
 final class Progress {
 
@@ -25,35 +27,47 @@ final class Progress {
 
     private final PartPorts ports;
     private final long maxSkewMillis;
-    private final TaskBook book;
+    private final Entries book;
     private final Pulse pulse;
     private final OwnRuns runs;
     private final Agenda<String> agenda;
-    private final TaskCalls calls;
     private final Failover failover;
-    private final Watchdog watchdog;
+    private final Planner planner;
+    private final Consumer<PartOutput> outputs;
     private final Set<String> waiting = new LinkedHashSet<>();
     private long incarnation;
     private long now;
 
+    /** Has the next ticks computed. A recurrence may be code of the application, so the reply may come later. */
+    interface Planner {
+
+        /**
+         * Requests a plan, which is passed to {@link Progress#planned}.
+         *
+         * @param after the last tick that is finished, as in {@link Plan#of}
+         */
+        void requestPlan(Task task, long after, long wallMillis);
+    }
+
     Progress(
             PartPorts ports,
             long maxSkewMillis,
-            TaskBook book,
+            Entries book,
             Pulse pulse,
             OwnRuns runs,
             Agenda<String> agenda,
             Failover failover,
-            TaskCalls calls) {
+            Planner planner,
+            Consumer<PartOutput> outputs) {
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
         this.book = book;
         this.pulse = pulse;
         this.runs = runs;
         this.agenda = agenda;
-        this.calls = calls;
         this.failover = failover;
-        this.watchdog = new Watchdog(agenda);
+        this.planner = planner;
+        this.outputs = outputs;
         this.incarnation = ports.incarnation();
     }
 
@@ -85,32 +99,38 @@ final class Progress {
 
     /** Interrupts all runs of this node. */
     void interrupt() {
-        runs.jobs().forEach(name -> calls.intervene(name, Intervention.STOP));
+        runs.active().keySet().forEach(name -> intervene(name, Intervention.STOP));
     }
 
     /** Stops waiting for the runs of this node, which other nodes repeat. */
     void putBack() {
-        for (String name : runs.jobs()) {
-            OwnRun run = runs.last(name);
-            if (run != null) {
-                runs.end(name, run.scheduledFor(), run.attempt(), Result.PUT_BACK);
-                settle(name);
-            }
-        }
+        runs.active().forEach((name, run) -> {
+            runs.finish(run, Result.PUT_BACK);
+            settle(name);
+        });
     }
 
     /** This node has taken a new incarnation. Its runs continue under it. */
     void reincarnated(long later) {
         long former = incarnation;
         incarnation = later;
-        for (String name : runs.jobs()) {
-            ScheduleEntry entry = book.entry(name);
-            JobState state = entry == null ? null : entry.state();
-            Runner runner = state == null ? null : state.runner();
-            if (entry != null && state != null && runner != null && runner.is(ports.self(), former)) {
-                book.progress(entry, state.runBy(new Runner(ports.self(), later, runner.since())));
+        for (String name : runs.active().keySet()) {
+            JobState state = book.state(name);
+            if (state != null && isRunningHere(state, former)) {
+                book.update(
+                        name,
+                        state.runBy(
+                                new Runner(ports.self(), later, runner(state).since())));
             }
         }
+    }
+
+    private boolean isRunningHere(JobState state, long asIncarnation) {
+        return state.isRunning() && runner(state).is(ports.self(), asIncarnation);
+    }
+
+    private static Runner runner(JobState running) {
+        return Objects.requireNonNull(running.runner());
     }
 
     /** Removes and returns the waiting tasks for which there is a thread now. */
@@ -127,51 +147,58 @@ final class Progress {
         return taken;
     }
 
-    /** Watches the run of this node. If the entry says that this node runs something but it does not, corrects it. */
+    /** Enforces the deadlines of the local run, and replicates its result once it has one. */
     void settle(String name) {
-        ScheduleEntry entry = book.entry(name);
-        JobState state = entry == null ? null : entry.state();
-        Runner runner = state == null ? null : state.runner();
-        boolean isOwn = runner != null && runner.is(ports.self(), incarnation);
-        supervise(name, isOwn && state != null && state.attempt().interrupt());
-        if (entry == null || state == null || runner == null || !isOwn) {
+        JobState state = book.state(name);
+        TaskRun run = runs.last(name);
+        boolean isLocal = state != null && isRunningHere(state, incarnation);
+        if (run != null) {
+            supervise(name, run, isLocal && state != null && state.attempt().interrupt());
+        }
+        if (state == null || !isLocal) {
             return;
         }
-        Turn turn = state.turn();
-        OwnRun run = runs.last(name);
-        Result result = run != null && run.is(turn.scheduledFor(), turn.attempt()) ? run.result() : Result.PUT_BACK;
-        if (result == null) {
-            keep(entry, state);
+        if (run == null || !run.is(state.turn().scheduledFor(), state.turn().attempt())) {
+            // The entry shows a run that this node does not have.
+            complete(name, state, Result.PUT_BACK);
+        } else if (run.isActive()) {
+            keep(name, state);
         } else {
-            book.progress(entry, failover.afterOwnRun(name, state.ended(runner, result, wall())));
+            complete(name, state, run.result());
         }
     }
 
-    private void supervise(String name, boolean interruptRequested) {
-        if (!runs.isUnderWay(name)) {
-            watchdog.end(name);
+    private void supervise(String name, TaskRun run, boolean interruptRequested) {
+        Intervention intervention = run.check(interruptRequested, now);
+        if (run.deadline() != TaskRun.NO_DEADLINE) {
+            agenda.add(name, run.deadline());
         }
-        Intervention next = watchdog.check(name, interruptRequested, now);
-        if (next != null) {
-            calls.intervene(name, next);
-            if (next.kind() == Intervention.Kind.ABANDON) {
-                runs.abandon(name, next.result());
-                watchdog.end(name);
+        if (intervention != null) {
+            if (intervention.kind() == Intervention.Kind.ABANDON) {
+                runs.onAbandoned();
             }
+            intervene(name, intervention);
         }
+    }
+
+    private void intervene(String name, Intervention intervention) {
+        outputs.accept(new PartOutput.Notify(new TaskNotice.Intervene(book.topic(), name, intervention)));
+    }
+
+    private void complete(String name, JobState state, Result result) {
+        book.update(name, failover.afterOwnRun(name, state.ended(runner(state), result, wall())));
     }
 
     /** Begins an attempt that is assigned to this node. Called while this node takes part, without the seat. */
     void assist(Task task) {
-        ScheduleEntry entry = book.entry(task.name);
-        JobState state = entry == null ? null : entry.state();
+        JobState state = book.state(task.name);
         if (state == null || !state.isToRunAgain() || state.isHeldBack()) {
             return;
         }
         long wall = wall();
         JobState adopted = book.isSynchronized() ? failover.adopted(task.name, state, wall) : null;
         if (adopted != null) {
-            write(task.name, adopted);
+            book.update(task.name, adopted);
         } else if (!failover.isAssignedHere(state, wall) || runs.isBlocked(task.name)) {
             // It is up to the holder of the seat.
         } else if (state.due() > wall || !book.isSynchronized()) {
@@ -181,30 +208,30 @@ final class Progress {
         } else if (wall < Failover.extendAt(state)) {
             agenda.add(task.name, now + Failover.extendAt(state) - wall);
         } else {
-            write(task.name, Objects.requireNonNullElse(Failover.extended(state, wall), state));
+            book.update(task.name, Objects.requireNonNullElse(Failover.extended(state, wall), state));
         }
     }
 
     /** Writes the entry again from time to time, so that it does not expire. */
-    private void keep(ScheduleEntry entry, JobState state) {
-        book.progress(entry, state);
-        agenda.add(entry.name(), now + LOOK_MILLIS);
+    private void keep(String name, JobState state) {
+        book.update(name, state);
+        agenda.add(name, now + LOOK_MILLIS);
     }
 
     /** Runs a task, or watches its run on another node. Called while this node holds the seat. */
     void lookAfter(Task task) {
-        ScheduleEntry entry = book.entry(task.name);
-        JobState state = entry == null ? null : entry.state();
+        JobState state = book.state(task.name);
         if (!isCurrent()) {
             // Others may have taken over, or know more.
             agenda.add(task.name, now + SOON_MILLIS);
-        } else if (entry == null) {
+        } else if (book.entry(task.name) == null) {
             ask(task, 0);
-        } else if (state != null && state.runner() != null) {
-            watch(task, state, state.runner());
         } else if (state != null) {
-            keep(entry, state);
-            await(task, state);
+            switch (state.phase()) {
+                case SCHEDULED -> onScheduled(task, state);
+                case RUNNING -> onRunning(task, state);
+                case RETRY_PENDING -> onRetryPending(task, state);
+            }
         }
     }
 
@@ -212,14 +239,14 @@ final class Progress {
         return pulse.isFresh(now, wall()) && book.isSynchronized();
     }
 
-    private void await(Task task, JobState state) {
+    /** Waits for the tick, and then requests the plan with which the run starts. */
+    private void onScheduled(Task task, JobState state) {
+        keep(task.name, state);
         long wall = wall();
         long after = Math.max(state.previous(), book.reached(task.name));
         long due = state.due();
         if (state.isHeldBack()) {
             // An operator has paused it.
-        } else if (state.isToRunAgain()) {
-            awaitAttempt(task, state, wall);
         } else if (after > wall + maxSkewMillis) {
             ask(task, 0);
         } else if (due <= after) {
@@ -236,10 +263,16 @@ final class Progress {
         }
     }
 
-    private void awaitAttempt(Task task, JobState state, long wall) {
+    /** Waits for the backoff, or for the node to which the attempt is assigned. */
+    private void onRetryPending(Task task, JobState state) {
+        keep(task.name, state);
+        long wall = wall();
         long due = failover.isLeftToAnother(task.name, state) ? state.notBefore() : state.due();
         // If the time is later than any retry can be, the clock that set it was ahead.
-        if (due > wall && state.due() - wall <= JobState.LAST_RETRY_MILLIS + maxSkewMillis) {
+        boolean isPlausible = state.due() - wall <= JobState.LAST_RETRY_MILLIS + maxSkewMillis;
+        if (state.isHeldBack()) {
+            // An operator has paused it.
+        } else if (due > wall && isPlausible) {
             agenda.add(task.name, now + Math.min(LOOK_MILLIS, due - wall));
         } else if (failover.yields(task.name, state, wall)) {
             agenda.add(task.name, now + JobState.FIRST_RETRY_MILLIS);
@@ -248,8 +281,9 @@ final class Progress {
         }
     }
 
-    /** Another node runs the task. Waits until the run ends or its node is gone. */
-    private void watch(Task task, JobState state, Runner runner) {
+    /** Waits until the run ends, or fails over if its node is gone. */
+    private void onRunning(Task task, JobState state) {
+        Runner runner = runner(state);
         long grace = runner.graceMillis(ports, incarnation);
         if (grace == Long.MAX_VALUE) {
             task.missingSince = Long.MAX_VALUE;
@@ -266,13 +300,13 @@ final class Progress {
         if (orphaned.isToRunAgain() && !orphaned.isHeldBack()) {
             runAgain(task, orphaned);
         } else {
-            write(task.name, orphaned);
+            book.update(task.name, orphaned);
         }
     }
 
     private void runAgain(Task task, JobState state) {
         if (state.isTooLate(state.turn().scheduledFor(), wall())) {
-            write(task.name, state.givenUp(self(), "it is too late for another attempt", wall()));
+            book.update(task.name, state.givenUp(self(), "it is too late for another attempt", wall()));
         } else {
             begin(task, state);
         }
@@ -299,7 +333,7 @@ final class Progress {
         agenda.add(task.name, now + LOOK_MILLIS);
         if (!isAsked(task)) {
             task.question = new Question(after, book.entry(task.name), now);
-            calls.ask(task, after, wall());
+            planner.requestPlan(task, after, wall());
         }
     }
 
@@ -331,7 +365,7 @@ final class Progress {
         }
         JobState state = entry == null ? JobState.begin(task.declaration) : entry.state();
         if (state != null && plan.run() == 0) {
-            write(name, state.planned(plan));
+            book.update(name, state.planned(plan));
             if (plan.following() == 0) {
                 // Nothing follows. The question stays open, so that it is not asked again at once, but in a minute.
                 task.question = question;
@@ -344,7 +378,7 @@ final class Progress {
     private void begin(Task task, JobState state) {
         JobState elsewhere = passedOn(task, state);
         if (elsewhere != null) {
-            write(task.name, elsewhere);
+            book.update(task.name, elsewhere);
             return;
         }
         if (!hasRoom(task)) {
@@ -352,19 +386,11 @@ final class Progress {
         }
         task.missingSince = Long.MAX_VALUE;
         JobState begun = state.begun(self(), task.timeoutMillis);
-        watchdog.begin(task.name, begun, now);
-        Turn turn = begun.turn();
-        runs.begin(task.name, turn.scheduledFor(), turn.attempt());
-        write(task.name, begun);
-        calls.run(task, turn);
-    }
-
-    private void write(String name, JobState state) {
-        ScheduleEntry entry = book.entry(name);
-        if (entry == null) {
-            book.create(name, state);
-        } else {
-            book.progress(entry, state);
-        }
+        TaskRun run = new TaskRun(begun, now);
+        runs.begin(task.name, run);
+        agenda.add(task.name, run.deadline());
+        book.update(task.name, begun);
+        outputs.accept(
+                new PartOutput.Notify(new TaskNotice.Run(book.topic(), task.name, task.declaration, begun.turn())));
     }
 }

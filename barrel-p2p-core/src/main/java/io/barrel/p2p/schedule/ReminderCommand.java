@@ -51,7 +51,7 @@ sealed interface ReminderCommand extends Command {
     /** Has a reminder come at once. */
     record Hurry(String topic, String name) implements ReminderCommand {}
 
-    /** The answer to {@link ReminderNotice.Asked}; without a plan if the recurrence failed or cannot be read here. */
+    /** The answer to {@link ReminderPlanRequest}; without a plan if the recurrence failed or cannot be read here. */
     record Planned(
             String topic, String name, long after, @Nullable Plan plan) implements ReminderCommand {}
 
@@ -60,7 +60,7 @@ sealed interface ReminderCommand extends Command {
 
     @Override
     default String part() {
-        return ScheduleReplica.NAME;
+        return ScheduleCodec.REPLICA;
     }
 
     @Override

@@ -181,8 +181,7 @@ final class ReminderKeeper {
     /** An entry is archived, or set aside. */
     void forget(ScheduleEntry entry) {
         ReminderTopic topic = topic(entry.topic());
-        ScheduleEntry held = topic.entries().entry(entry.name());
-        JobState before = held == null ? null : held.state();
+        JobState before = topic.entries().state(entry.name());
         pending -= count(before);
         topic.entries().forget(entry.name());
         topic.replaced(entry.name(), before, null);
@@ -280,12 +279,11 @@ final class ReminderKeeper {
                             Redefinition.scheduled(
                                     view.get(set.topic(), set.name()), set.state(), isSynchronized.getAsBoolean()));
         } else if (command instanceof ReminderCommand.Interrupt interrupt) {
-            return JobOperations.interrupt(topic.entries(), interrupt.name());
+            return topic.entries().requestInterrupt(interrupt.name());
         } else if (command instanceof ReminderCommand.Cancel cancel) {
             return cancel(topic.entries(), cancel);
         } else if (command instanceof ReminderCommand.Hurry hurry) {
-            ScheduleEntry held = topic.entries().entry(hurry.name());
-            JobState state = held == null ? null : held.state();
+            JobState state = topic.entries().state(hurry.name());
             return change(
                     topic,
                     hurry.name(),
@@ -323,7 +321,7 @@ final class ReminderKeeper {
         for (Restored of : List.copyOf(restored)) {
             Entries entries = topic(of.entry().topic()).entries();
             if (of.entry().equals(entries.entry(of.entry().name()))) {
-                entries.progress(of.entry(), of.state());
+                entries.update(of.entry().name(), of.state());
             }
         }
         restored.clear();

@@ -63,7 +63,7 @@ public final class ReminderLines implements EntryFormat {
 
     @Override
     public String part() {
-        return ScheduleReplica.NAME;
+        return ScheduleCodec.REPLICA;
     }
 
     @Override

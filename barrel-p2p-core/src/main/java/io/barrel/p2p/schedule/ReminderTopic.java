@@ -123,7 +123,8 @@ final class ReminderTopic {
                 runs,
                 agenda,
                 new Failover(ports, claims, reminder -> NAMES.group(name), outputs),
-                new ReminderCalls(name, entries, this::plannedOnce, outputs));
+                this::requestPlan,
+                outputs);
         loseSeats();
     }
 
@@ -219,7 +220,7 @@ final class ReminderTopic {
     void replaced(String reminder, @Nullable JobState before, @Nullable JobState after) {
         awaited += count(after) - count(before);
         pending += ReminderKeeper.count(after) - ReminderKeeper.count(before);
-        if (after != null && after.runner() != null) {
+        if (after != null && after.isRunning()) {
             running.add(reminder);
         } else {
             running.remove(reminder);
@@ -310,8 +311,7 @@ final class ReminderTopic {
 
     private void review(String reminder) {
         progress.settle(reminder);
-        ScheduleEntry entry = entries.entry(reminder);
-        JobState state = entry == null ? null : entry.state();
+        JobState state = entries.state(reminder);
         if (!handled || state == null || state.isOver()) {
             coming.remove(reminder);
             forget(reminder);
@@ -337,10 +337,7 @@ final class ReminderTopic {
     /** Whether it is not due yet. If its last time lies far ahead, a clock was wrong: then it is planned again. */
     private boolean isComing(JobState state) {
         long wall = wall();
-        return state.runner() == null
-                && !state.isToRunAgain()
-                && state.due() > wall
-                && state.previous() <= wall + maxSkewMillis;
+        return !state.isBegun() && state.due() > wall && state.previous() <= wall + maxSkewMillis;
     }
 
     private void lookAfter(Due task, JobState state) {
@@ -355,11 +352,10 @@ final class ReminderTopic {
             progress.assist(task);
             return;
         }
-        boolean isNew = state.runner() == null && !state.isToRunAgain();
         if (now < since + Progress.SOON_MILLIS) {
             // The former holder may have begun it, and this node may hear of that later than of the seat.
             agenda.add(task.name, since + Progress.SOON_MILLIS);
-        } else if (isNew && !task.admitted && backlog.isOld(state.due())) {
+        } else if (!state.isBegun() && !task.admitted && backlog.isOld(state.due())) {
             backlog.add(task.name);
         } else {
             progress.lookAfter(task);
@@ -382,7 +378,18 @@ final class ReminderTopic {
                 : Math.min(next, now + Math.min(Progress.LOOK_MILLIS, Math.max(0, first - wall())));
     }
 
-    private void plannedOnce(Task reminder, long after, Plan plan) {
-        progress.planned(reminder, after, plan);
+    /** A reminder that does not repeat is planned at once: that needs no code of the application. */
+    private void requestPlan(Task reminder, long after, long wallMillis) {
+        JobState state = entries.state(reminder.name);
+        if (state == null) {
+            return;
+        }
+        long time = state.turn().scheduledFor();
+        if (reminder.declaration.recurrence().isEmpty()) {
+            progress.planned(reminder, after, Plan.once(reminder.declaration, time, after, wallMillis));
+        } else {
+            outputs.accept(new PartOutput.Notify(
+                    new ReminderPlanRequest(name, reminder.name, reminder.declaration, time, after, wallMillis)));
+        }
     }
 }

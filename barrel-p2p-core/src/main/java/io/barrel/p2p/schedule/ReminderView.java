@@ -49,12 +49,6 @@ final class ReminderView {
         return entry == null ? null : entry.state();
     }
 
-    /** How many reminders of all topics are in a condition. */
-    long count(ReminderMeters.Condition condition, long wallMillis) {
-        return states().filter(state -> ReminderMeters.Condition.of(state, wallMillis) == condition)
-                .count();
-    }
-
     /** The states of all reminders. */
     Stream<JobState> states() {
         return topics.values().stream()

@@ -295,7 +295,11 @@ public final class RemindersClient implements Reminders {
     }
 
     private long count(ReminderMeters.Condition condition) {
-        return view().map(view -> view.count(condition, wall())).orElse(0L);
+        long wall = wall();
+        return view().map(view -> view.states()
+                        .filter(state -> ReminderMeters.Condition.of(state, wall) == condition)
+                        .count())
+                .orElse(0L);
     }
 
     /** Registers the meters of reminders. */
@@ -325,12 +329,12 @@ public final class RemindersClient implements Reminders {
 
     /** Takes a notice of the reminders on this node. On the loop. */
     public void heard(PartNotice notice) {
-        if (notice instanceof ReminderNotice of) {
-            if (of instanceof ReminderNotice.Asked asked) {
-                plan(asked);
-            } else if (of instanceof ReminderNotice.Run run) {
+        if (notice instanceof ReminderPlanRequest request) {
+            plan(request);
+        } else if (notice instanceof TaskNotice of && !of.isJob()) {
+            if (of instanceof TaskNotice.Run run) {
                 begin(run);
-            } else if (of instanceof ReminderNotice.Intervene run) {
+            } else if (of instanceof TaskNotice.Intervene run) {
                 atWork.intervene(new ActiveRuns.Key(run.topic(), run.name()), run.intervention());
             } else {
                 throw new UnhandledCaseException(of);
@@ -338,7 +342,7 @@ public final class RemindersClient implements Reminders {
         }
     }
 
-    private void plan(ReminderNotice.Asked asked) {
+    private void plan(ReminderPlanRequest asked) {
         try {
             claims.execute(() -> answer(asked));
         } catch (RejectedExecutionException e) {
@@ -347,7 +351,7 @@ public final class RemindersClient implements Reminders {
         }
     }
 
-    private void answer(ReminderNotice.Asked asked) {
+    private void answer(ReminderPlanRequest asked) {
         Declaration of = asked.declaration();
         try {
             Plan plan =
@@ -363,7 +367,7 @@ public final class RemindersClient implements Reminders {
         }
     }
 
-    private void begin(ReminderNotice.Run run) {
+    private void begin(TaskNotice.Run run) {
         HandledTopic topic = topics.get(run.topic());
         if (topic == null) {
             end(run, Result.PUT_BACK);
@@ -388,7 +392,7 @@ public final class RemindersClient implements Reminders {
                 result -> end(run, result));
     }
 
-    private void end(ReminderNotice.Run run, Result result) {
+    private void end(TaskNotice.Run run, Result result) {
         Turn turn = run.turn();
         tell(new ReminderCommand.Ended(run.topic(), run.name(), turn.scheduledFor(), turn.attempt(), result));
     }

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScheduleCodec {
 
+    /** The name of the replica that holds jobs and reminders. */
+    static final String REPLICA = "barrel_p2p:reminders";
+
     /** The topic of jobs. */
     static final String JOBS = "barrel_p2p:jobs";
 

@@ -44,7 +44,7 @@ sealed interface ScheduleCommand extends Command {
 
     @Override
     default String part() {
-        return ScheduleReplica.NAME;
+        return ScheduleCodec.REPLICA;
     }
 
     @Override

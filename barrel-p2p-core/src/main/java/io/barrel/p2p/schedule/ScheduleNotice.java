@@ -15,12 +15,6 @@ sealed interface ScheduleNotice extends PartNotice {
      */
     record Asked(String job, long after, long now, @Nullable FormerRecurrence former) implements ScheduleNotice {}
 
-    /** Run a job, then send {@link ScheduleCommand.Ended}. */
-    record Run(String job, long scheduledFor, int attempt, int missed) implements ScheduleNotice {}
-
-    /** Do something about a run that is under way. */
-    record Intervene(String job, Intervention intervention) implements ScheduleNotice {}
-
     /** A job is no longer paused, though nobody has resumed it. */
     record PauseLost(String job, NodeId writer) implements ScheduleNotice {}
 

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScheduleReplica implements DurablePart {
 
     /** Its name as a part of a node. */
-    public static final String NAME = "barrel_p2p:reminders";
+    public static final String NAME = ScheduleCodec.REPLICA;
 
     /** The shortest time for which a job that no node has is kept. */
     static final long KEPT_MILLIS = 7 * 86_400_000L;

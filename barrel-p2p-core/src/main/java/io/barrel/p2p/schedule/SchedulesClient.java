@@ -58,12 +58,8 @@ public final class SchedulesClient implements Schedules {
         if (jobs.putIfAbsent(name, declared) != null) {
             throw new IllegalArgumentException("This node already has a job " + name);
         }
-        declare(declared);
+        tell(declared.declare());
         return declared;
-    }
-
-    private void declare(DeclaredJob job) {
-        tell(job.declare());
     }
 
     @Override
@@ -205,7 +201,7 @@ public final class SchedulesClient implements Schedules {
 
     /** The node has started. */
     public void started() {
-        jobs.values().forEach(this::declare);
+        jobs.values().forEach(job -> tell(job.declare()));
         turnedOff.forEach(name -> tell(new ScheduleCommand.TurnOff(name, true)));
     }
 
@@ -254,14 +250,18 @@ public final class SchedulesClient implements Schedules {
 
     /** Takes a notice of the schedules on this node. On the loop. */
     public void heard(PartNotice notice) {
-        if (notice instanceof ScheduleNotice of) {
+        if (notice instanceof TaskNotice task && task.isJob()) {
+            if (task instanceof TaskNotice.Run run) {
+                begin(run);
+            } else if (task instanceof TaskNotice.Intervene intervene) {
+                underWay.intervene(key(intervene.name()), intervene.intervention());
+            } else {
+                throw new UnhandledCaseException(task);
+            }
+        } else if (notice instanceof ScheduleNotice of) {
             if (of instanceof ScheduleNotice.Asked asked) {
                 // If this is rejected, the question is asked again later.
                 think(() -> answer(asked));
-            } else if (of instanceof ScheduleNotice.Run run) {
-                begin(run);
-            } else if (of instanceof ScheduleNotice.Intervene intervene) {
-                underWay.intervene(key(intervene.job()), intervene.intervention());
             } else if (of instanceof ScheduleNotice.PauseLost lost) {
                 log.atWarn()
                         .addKeyValue("job", lost.job())
@@ -292,26 +292,28 @@ public final class SchedulesClient implements Schedules {
         tell(new ScheduleCommand.Planned(asked.job(), asked.after(), plan));
     }
 
-    private void begin(ScheduleNotice.Run run) {
+    private void begin(TaskNotice.Run run) {
         Executor to = executor;
-        DeclaredJob job = jobs.get(run.job());
+        DeclaredJob job = jobs.get(run.name());
         if (to == null || job == null) {
             end(run, Result.PUT_BACK);
             return;
         }
+        Turn turn = run.turn();
         underWay.begin(
                 to,
-                key(run.job()),
-                new Occurrence(run.job(), Instant.ofEpochMilli(run.scheduledFor()), run.attempt(), run.missed()),
+                key(run.name()),
+                new Occurrence(run.name(), Instant.ofEpochMilli(turn.scheduledFor()), turn.attempt(), turn.missed()),
                 job.job(),
                 // Without a node, it has stopped in the meantime.
                 work -> running.get()
-                        .map(node -> meters.runs().measure(node, run.scheduledFor(), run.attempt(), work))
+                        .map(node -> meters.runs().measure(node, turn.scheduledFor(), turn.attempt(), work))
                         .orElse(Result.PUT_BACK),
                 result -> end(run, result));
     }
 
-    private void end(ScheduleNotice.Run run, Result result) {
-        tell(new ScheduleCommand.Ended(run.job(), run.scheduledFor(), run.attempt(), result));
+    private void end(TaskNotice.Run run, Result result) {
+        Turn turn = run.turn();
+        tell(new ScheduleCommand.Ended(run.name(), turn.scheduledFor(), turn.attempt(), result));
     }
 }

@@ -27,7 +27,7 @@ final class TurnedOffJobs {
     private static final long CHECK_MILLIS = 1_000;
 
     private final PartPorts ports;
-    private final JobBook book;
+    private final Entries book;
     private final ClaimView claims;
     private final Agenda<String> agenda;
     private final Map<String, Off> jobs = new HashMap<>();
@@ -44,7 +44,7 @@ final class TurnedOffJobs {
         }
     }
 
-    TurnedOffJobs(PartPorts ports, JobBook book, ClaimView claims, Agenda<String> agenda) {
+    TurnedOffJobs(PartPorts ports, Entries book, ClaimView claims, Agenda<String> agenda) {
         this.ports = ports;
         this.book = book;
         this.claims = claims;
@@ -62,9 +62,8 @@ final class TurnedOffJobs {
     /** Reviews a job that this node does not run. */
     void review(String name, long now) {
         Off job = jobs.get(name);
-        ScheduleEntry entry = job == null ? null : book.entry(name);
-        JobState state = entry == null ? null : entry.state();
-        if (job == null || entry == null || state == null) {
+        JobState state = book.state(name);
+        if (job == null || state == null) {
             return;
         }
         List<Participant> nodes = claims.group(JobKeeper.NAMES.group(name)).participants();
@@ -84,13 +83,13 @@ final class TurnedOffJobs {
             boolean isCalm =
                     state.due() - wall > CHECK_MILLIS / 2 || state.control().paused();
             if (now - job.since >= ROLLOUT_MILLIS && partlyOffFor >= PARTLY_OFF_MILLIS / 2 && isCalm) {
-                book.progress(entry, state.with(state.control().withPartlyOffAt(wall)));
+                book.update(name, state.with(state.control().withPartlyOffAt(wall)));
             }
         } else {
             job.aloneSince = Math.min(job.aloneSince, now);
             boolean partlyOff = partlyOffFor < PARTLY_OFF_MILLIS && !ranHere(state);
             if (!job.overruled && !partlyOff && now - job.aloneSince >= ALONE_MILLIS) {
-                book.progress(entry, state.with(state.control().withOff(true)));
+                book.update(name, state.with(state.control().withOff(true)));
             }
         }
     }

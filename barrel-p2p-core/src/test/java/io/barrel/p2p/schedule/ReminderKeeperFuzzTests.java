@@ -46,8 +46,8 @@ class ReminderKeeperFuzzTests {
     private final Map<NodeId, Standing> roster = new HashMap<>();
     private final List<PartOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
-    private final Map<String, ReminderNotice.Run> runs = new HashMap<>();
-    private final Map<String, ReminderNotice.Asked> asked = new HashMap<>();
+    private final Map<String, TaskNotice.Run> runs = new HashMap<>();
+    private final Map<String, ReminderPlanRequest> asked = new HashMap<>();
     private long wall = EPOCH;
     private long now;
 
@@ -110,7 +110,7 @@ class ReminderKeeperFuzzTests {
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8 -> new ReplicaInput.Delta(peer, List.of(entry(random, topic, name)));
             case 9 -> {
-                ReminderNotice.Asked question = asked.remove(key);
+                ReminderPlanRequest question = asked.remove(key);
                 yield question == null
                         ? new PartInput.Woken()
                         : new PartInput.Told(new ReminderCommand.Planned(
@@ -122,7 +122,7 @@ class ReminderKeeperFuzzTests {
                                         : Plan.of(RECURRENCE, JobOptions.DEFAULT, question.after(), question.now())));
             }
             case 10, 11 -> {
-                ReminderNotice.Run run = runs.remove(key);
+                TaskNotice.Run run = runs.remove(key);
                 Result result = random.any(List.of(Result.DONE, Result.PUT_BACK, new Result(Result.Kind.FAILED, "e")));
                 yield run == null
                         ? new PartInput.Woken()
@@ -160,9 +160,9 @@ class ReminderKeeperFuzzTests {
     private void check() {
         for (PartOutput output : List.copyOf(outputs)) {
             if (output instanceof PartOutput.Notify notify) {
-                if (notify.notice() instanceof ReminderNotice.Asked question) {
+                if (notify.notice() instanceof ReminderPlanRequest question) {
                     asked.put(question.topic() + "/" + question.name(), question);
-                } else if (notify.notice() instanceof ReminderNotice.Run run) {
+                } else if (notify.notice() instanceof TaskNotice.Run run) {
                     assertThat(held).as("who has the seat").contains(seat(run.topic(), run.name()));
                     assertThat(runs.put(run.topic() + "/" + run.name(), run))
                             .as("a run at the same time")

@@ -106,7 +106,7 @@ class ReminderKeeperTests {
                 .toList();
     }
 
-    private void end(ReminderNotice.Run run, Result result) {
+    private void end(TaskNotice.Run run, Result result) {
         outputs.clear();
         tell(new ReminderCommand.Ended(
                 run.topic(), run.name(), run.turn().scheduledFor(), run.turn().attempt(), result));
@@ -120,12 +120,12 @@ class ReminderKeeperTests {
             schedule("busy", "b" + i, Duration.ofSeconds(1));
         }
         pass(Duration.ofSeconds(1));
-        List<ReminderNotice.Run> first = notices(ReminderNotice.Run.class);
+        List<TaskNotice.Run> first = notices(TaskNotice.Run.class);
         assertThat(first).hasSize(2).allMatch(run -> run.topic().equals("busy"));
         schedule("calm", "c", Duration.ZERO);
         end(first.get(0), Result.DONE);
-        assertThat(notices(ReminderNotice.Run.class))
-                .extracting(ReminderNotice.Run::topic)
+        assertThat(notices(TaskNotice.Run.class))
+                .extracting(TaskNotice.Run::topic)
                 .containsExactly("calm");
     }
 
@@ -138,11 +138,11 @@ class ReminderKeeperTests {
         }
         schedule("t", "c", Duration.ofSeconds(1));
         pass(Duration.ofSeconds(1));
-        assertThat(notices(ReminderNotice.Run.class)).isEmpty();
-        notices(ReminderNotice.Asked.class)
+        assertThat(notices(TaskNotice.Run.class)).isEmpty();
+        notices(ReminderPlanRequest.class)
                 .forEach(asked -> tell(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), null)));
-        assertThat(notices(ReminderNotice.Run.class))
-                .extracting(ReminderNotice.Run::name)
+        assertThat(notices(TaskNotice.Run.class))
+                .extracting(TaskNotice.Run::name)
                 .containsExactly("c");
     }
 
@@ -151,12 +151,12 @@ class ReminderKeeperTests {
         have("t");
         schedule("t", "a", Duration.ofSeconds(1));
         pass(Duration.ofSeconds(1));
-        assertThat(notices(ReminderNotice.Run.class)).hasSize(1);
+        assertThat(notices(TaskNotice.Run.class)).hasSize(1);
         handle(new PartInput.Told(new ScheduleCommand.Retire()));
         assertThat(outputs).contains(new PartOutput.Order(new ClaimCommand.Quit("reminder:t")));
         assertThat(notices(ScheduleNotice.Retired.class)).isEmpty();
         pass(Duration.ofSeconds(15));
-        assertThat(notices(ReminderNotice.Intervene.class)).hasSize(1);
+        assertThat(notices(TaskNotice.Intervene.class)).hasSize(1);
         pass(Duration.ofSeconds(2));
         assertThat(notices(ScheduleNotice.Retired.class)).hasSize(1);
         assertThat(replica.reminders().get("t", "a")).isNotNull().matches(JobState::isToRunAgain);
@@ -174,7 +174,7 @@ class ReminderKeeperTests {
         have("t");
         schedule("t", "a", Duration.ofSeconds(1));
         pass(Duration.ofSeconds(1));
-        ReminderNotice.Run run = notices(ReminderNotice.Run.class).get(0);
+        TaskNotice.Run run = notices(TaskNotice.Run.class).get(0);
         int seat = ReminderTopic.seat("a");
         handle(new PartInput.Notified(new SeatNotice.Releasing("reminder:t", seat, new Fence(1, SELF))));
         assertThat(outputs)
@@ -193,7 +193,7 @@ class ReminderKeeperTests {
             tell(new ReminderCommand.Set("t", name, reminder.state(wall())));
         }
         pass(Duration.ofSeconds(1));
-        List<ReminderNotice.Run> runs = notices(ReminderNotice.Run.class);
+        List<TaskNotice.Run> runs = notices(TaskNotice.Run.class);
         assertThat(runs).hasSize(2).allMatch(run -> run.declaration().payload().size() == 1000);
         end(runs.get(0), Result.DONE);
         end(runs.get(1), new Result(Result.Kind.FAILED, "no luck"));
@@ -211,7 +211,7 @@ class ReminderKeeperTests {
         have("t");
         schedule("t", "a", Duration.ofSeconds(1));
         pass(Duration.ofSeconds(1));
-        end(notices(ReminderNotice.Run.class).get(0), Result.DONE);
+        end(notices(TaskNotice.Run.class).get(0), Result.DONE);
         now += Duration.ofMinutes(9).toMillis();
         handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
         assertThat(replica.reminders().get("t", "a")).isNotNull();

@@ -49,7 +49,7 @@ class ScheduleReplicaFuzzTests {
     private final Map<NodeId, Standing> roster = new HashMap<>();
     private final List<PartOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
-    private final Map<String, ScheduleNotice.Run> runs = new HashMap<>();
+    private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ScheduleNotice.Asked> asked = new HashMap<>();
     private ReplicaMessage said = FuzzedReplica.none();
     private long wall = EPOCH;
@@ -126,11 +126,12 @@ class ScheduleReplicaFuzzTests {
                                         : Plan.of(RECURRENCE, JobOptions.DEFAULT, question.after(), question.now())));
             }
             case 11 -> {
-                ScheduleNotice.Run run = runs.remove(job);
+                TaskNotice.Run run = runs.remove(job);
                 Result result = random.any(List.of(Result.DONE, Result.PUT_BACK, new Result(Result.Kind.FAILED, "e")));
                 yield run == null
                         ? new PartInput.Woken()
-                        : new PartInput.Told(new ScheduleCommand.Ended(job, run.scheduledFor(), run.attempt(), result));
+                        : new PartInput.Told(new ScheduleCommand.Ended(
+                                job, run.turn().scheduledFor(), run.turn().attempt(), result));
             }
             case 12 ->
                 random.any(List.of(
@@ -165,11 +166,11 @@ class ScheduleReplicaFuzzTests {
     private void notified(PartOutput.Notify notify, ScheduleReplica replica) {
         if (notify.notice() instanceof ScheduleNotice.Asked question) {
             asked.put(question.job(), question);
-        } else if (notify.notice() instanceof ScheduleNotice.Run run) {
-            assertThat(held).as("who has the seat runs it").contains(run.job());
-            assertThat(runs.put(run.job(), run)).as("a run at the same time").isNull();
+        } else if (notify.notice() instanceof TaskNotice.Run run) {
+            assertThat(held).as("who has the seat runs it").contains(run.name());
+            assertThat(runs.put(run.name(), run)).as("a run at the same time").isNull();
             assertThat(runs).hasSizeLessThanOrEqualTo(THREADS);
-            assertThat(replica.view().jobs()).containsKey(run.job());
+            assertThat(replica.view().jobs()).containsKey(run.name());
         }
     }
 

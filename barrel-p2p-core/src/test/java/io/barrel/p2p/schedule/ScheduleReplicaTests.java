@@ -10,6 +10,7 @@ import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
+import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -91,7 +92,7 @@ class ScheduleReplicaTests {
         }
     }
 
-    private <N extends ScheduleNotice> @Nullable N take(Class<N> type) {
+    private <N extends PartNotice> @Nullable N take(Class<N> type) {
         for (PartOutput output : outputs) {
             if (output instanceof PartOutput.Notify notify && type.isInstance(notify.notice())) {
                 outputs.remove(output);
@@ -120,10 +121,11 @@ class ScheduleReplicaTests {
         have("a");
         for (int i = 1; i <= 25; i++) {
             pass(Duration.ofMinutes(1));
-            ScheduleNotice.Run run = Objects.requireNonNull(take(ScheduleNotice.Run.class), "a run");
+            TaskNotice.Run run = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
             Result result = i < 25 ? Result.DONE : Result.failed(new IllegalStateException("x".repeat(400)));
             now += 300;
-            handle(new PartInput.Told(new ScheduleCommand.Ended(run.job(), run.scheduledFor(), run.attempt(), result)));
+            handle(new PartInput.Told(new ScheduleCommand.Ended(
+                    run.name(), run.turn().scheduledFor(), run.turn().attempt(), result)));
         }
         List<JobRun> runs = ScheduleCodec.runs(entry("a").runs());
         assertThat(runs)
@@ -170,7 +172,7 @@ class ScheduleReplicaTests {
         hear(other, 1, running.ended(runner, Result.DONE, wall()));
         pass(Duration.ofSeconds(5));
 
-        assertThat(take(ScheduleNotice.Run.class)).isNull();
+        assertThat(take(TaskNotice.Run.class)).isNull();
         assertThat(entry("job").state()).extracting(JobState::ran).isEqualTo(EPOCH);
     }
 
@@ -204,9 +206,9 @@ class ScheduleReplicaTests {
         have("b");
         broken.add("a");
         pass(Duration.ofMinutes(1));
-        assertThat(take(ScheduleNotice.Run.class))
+        assertThat(take(TaskNotice.Run.class))
                 .isNotNull()
-                .extracting(ScheduleNotice.Run::job)
+                .extracting(TaskNotice.Run::name)
                 .isEqualTo("b");
     }
 
@@ -215,14 +217,14 @@ class ScheduleReplicaTests {
         have("a");
         have("b");
         pass(Duration.ofMinutes(1));
-        ScheduleNotice.Run first = Objects.requireNonNull(take(ScheduleNotice.Run.class), "a run");
-        assertThat(take(ScheduleNotice.Run.class)).isNull();
-        handle(new PartInput.Told(
-                new ScheduleCommand.Ended(first.job(), first.scheduledFor(), first.attempt(), Result.DONE)));
-        assertThat(take(ScheduleNotice.Run.class))
+        TaskNotice.Run first = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
+        assertThat(take(TaskNotice.Run.class)).isNull();
+        handle(new PartInput.Told(new ScheduleCommand.Ended(
+                first.name(), first.turn().scheduledFor(), first.turn().attempt(), Result.DONE)));
+        assertThat(take(TaskNotice.Run.class))
                 .isNotNull()
-                .extracting(ScheduleNotice.Run::job)
-                .isNotEqualTo(first.job());
+                .extracting(TaskNotice.Run::name)
+                .isNotEqualTo(first.name());
     }
 
     @Test
@@ -232,7 +234,7 @@ class ScheduleReplicaTests {
         handle(new PartInput.Told(new ScheduleCommand.Retire()));
         assertThat(take(ScheduleNotice.Retired.class)).isNull();
         pass(Duration.ofSeconds(15));
-        assertThat(take(ScheduleNotice.Intervene.class)).isNotNull();
+        assertThat(take(TaskNotice.Intervene.class)).isNotNull();
         pass(Duration.ofSeconds(2));
         assertThat(take(ScheduleNotice.Retired.class)).isNotNull();
         assertThat(entry("a").state()).isNotNull().matches(JobState::isToRunAgain);
@@ -284,9 +286,9 @@ class ScheduleReplicaTests {
                 other);
         handle(new ReplicaInput.Delta(NodeId.of("other@h"), List.of(ScheduleCodec.encode(last, other))));
         pass(Duration.ofMinutes(2));
-        ScheduleNotice.Run run = Objects.requireNonNull(take(ScheduleNotice.Run.class), "a run");
-        handle(new PartInput.Told(
-                new ScheduleCommand.Ended(run.job(), run.scheduledFor(), run.attempt(), Result.DONE)));
+        TaskNotice.Run run = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
+        handle(new PartInput.Told(new ScheduleCommand.Ended(
+                run.name(), run.turn().scheduledFor(), run.turn().attempt(), Result.DONE)));
         assertThat(entry("a").state()).isNotNull().extracting(JobState::last).isNotNull();
     }
 

@@ -50,7 +50,11 @@ class SchedulesClientTests {
         List<Runnable> threads = new ArrayList<>();
         schedules.runOn(threads::add);
         ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
-        schedules.heard(new ScheduleNotice.Run("a", AnsweringNode.WALL_MILLIS, 1, 0));
+        schedules.heard(new TaskNotice.Run(
+                ScheduleCodec.JOBS,
+                "a",
+                new Declaration("", Missed.ONCE, 0, 1),
+                new Turn(AnsweringNode.WALL_MILLIS, 0, 1, 0, 0)));
         job.close();
         assertThat(schedules.retire(false)).isNotDone();
         schedules.stopped();
