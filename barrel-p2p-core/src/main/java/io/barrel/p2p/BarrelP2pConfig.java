@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -185,11 +184,6 @@ public record BarrelP2pConfig(
                 retryAbove,
                 ringSize,
                 List.of());
-    }
-
-    /** The options of that type; empty if the part has its defaults. */
-    <C extends PartConfig> Optional<C> part(Class<C> type) {
-        return parts.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
     /** A builder with the defaults. */

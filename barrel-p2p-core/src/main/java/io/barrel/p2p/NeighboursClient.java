@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.messaging.Handlers;
@@ -14,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Tells members who this node's neighbours are, and asks them for theirs. Any thread. */
-final class NeighboursClient {
+final class NeighboursClient implements Capability {
 
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "neighbours";
 
@@ -30,8 +31,8 @@ final class NeighboursClient {
         this.messaging = messaging;
     }
 
-    /** Registers the handler that replies to members with the neighbours of this node. */
-    void answer(Handlers handlers) {
+    @Override
+    public void registerHandlers(Handlers handlers) {
         handlers.add(ADDRESS, MessageHandler.replying(question -> NeighboursCodec.encode(own())));
     }
 

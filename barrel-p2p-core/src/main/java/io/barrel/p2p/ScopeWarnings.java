@@ -1,5 +1,6 @@
 package io.barrel.p2p;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.Sharing;
 import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.scope.NameConflict.Kind;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reports the groups of claims that this node shares with another application, or may share, by kind and name. On the loop. */
-final class ScopeWarnings {
+final class ScopeWarnings implements Capability {
 
     /** How the groups of each kind begin. A lock is an election, so it comes first. */
     private static final List<Map.Entry<String, Kind>> KINDS = List.of(
@@ -23,8 +24,8 @@ final class ScopeWarnings {
         this.conflicts = conflicts;
     }
 
-    /** Takes a notice of any part. */
-    void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         if (notice instanceof Sharing.Changed changed) {
             KINDS.stream()
                     .filter(kind -> changed.group().startsWith(kind.getKey()))

@@ -32,7 +32,7 @@ final class Supervisor implements Consumer<Throwable> {
     @SuppressWarnings("UnusedVariable") // loads them
     private static final Class<?>[] NEEDED = {NodeFailure.class, LinkageProblem.class, Ending.class};
 
-    private final BarrelP2p node;
+    private final NodeLifecycle node;
     private final RestartLimit limit;
     private final OutOfMemoryRestart outOfMemory = new OutOfMemoryRestart();
     private final Thread thread = new Thread(this::run, "barrel-p2p-restart");
@@ -48,7 +48,7 @@ final class Supervisor implements Consumer<Throwable> {
      * @param node its monitor is held while it starts and stops
      * @param limit the same for all its runs
      */
-    Supervisor(BarrelP2p node, RestartLimit limit) {
+    Supervisor(NodeLifecycle node, RestartLimit limit) {
         this.node = node;
         this.limit = limit;
         thread.setDaemon(true);

@@ -43,7 +43,7 @@ class ArchitectureTests {
 
     /**
      * From the lowest to the highest. A class uses its own package and those on lower floors, and no others. What has to do with networks
-     * is above the machines, so that these cannot use it.
+     * is above the machines, so that these cannot use it. The one exception: the engine reads {@link BarrelP2pConfig}.
      */
     private static final List<List<String>> FLOORS = List.of(
             List.of("text", "concurrent"),
@@ -52,7 +52,7 @@ class ArchitectureTests {
             List.of("disk"),
             List.of("security"),
             List.of("membership", "gossip", "relay", "replica", "messaging"),
-            List.of("scope"),
+            List.of("scope", "capability"),
             List.of("roster", "revocation", "service", "claim", "stream"),
             List.of("leader", "shard", "schedule", "map", "cache"),
             List.of("lock"),
@@ -75,6 +75,7 @@ class ArchitectureTests {
                         if (used.getPackageName().startsWith(HOUSE)
                                 && !used.getPackageName().startsWith(SHADED)
                                 && !room(used).equals(room)
+                                && !(room.equals("engine") && used.isEquivalentTo(BarrelP2pConfig.class))
                                 && floor(room(used)) >= floor(room)) {
                             events.add(SimpleConditionEvent.violated(user, dependency.getDescription()));
                         }

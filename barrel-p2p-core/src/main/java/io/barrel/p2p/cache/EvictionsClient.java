@@ -1,5 +1,6 @@
 package io.barrel.p2p.cache;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.event.Subscription;
@@ -31,7 +32,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** The evictions of a node that may be started and stopped. Any thread. */
-public final class EvictionsClient implements Evictions, EvictionBus {
+public final class EvictionsClient implements Evictions, EvictionBus, Capability {
 
     /** Where a node that has left asks others to pass an eviction on. */
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "evict";
@@ -79,7 +80,8 @@ public final class EvictionsClient implements Evictions, EvictionBus {
     }
 
     /** Passes on evictions of nodes that have left. */
-    public void answer(Handlers handlers) {
+    @Override
+    public void registerHandlers(Handlers handlers) {
         handlers.add(ADDRESS, MessageHandler.consuming(this::passOn));
     }
 
@@ -198,8 +200,8 @@ public final class EvictionsClient implements Evictions, EvictionBus {
         heard.add(inbox.evict(evictions));
     }
 
-    /** Takes a notice of a part. On the loop. */
-    public void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         if (notice instanceof EvictionNotice.Heard of) {
             hear(of.evictions());
         } else if (notice instanceof EvictionNotice.Missed) {
@@ -217,8 +219,8 @@ public final class EvictionsClient implements Evictions, EvictionBus {
         inbox.runOn(executor);
     }
 
-    /** The node has started. */
-    public void started() {
+    @Override
+    public void onStarted() {
         if (inbox.hasListeners()) {
             watch();
             if (wallMillis.getAsLong() - stoppedAt >= EvictionReplica.APART_MILLIS) {
@@ -228,12 +230,12 @@ public final class EvictionsClient implements Evictions, EvictionBus {
         clearUnsent();
     }
 
-    /** The node has stopped. */
-    public void stopped() {
+    @Override
+    public void onStopped() {
         stoppedAt = wallMillis.getAsLong();
     }
 
-    /** Binds its meters. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         counter(
                 registry,

@@ -1,5 +1,6 @@
 package io.barrel.p2p.claim;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.PartNotice;
 import java.util.Map;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * The groups in which this node takes part. They are kept while the node is stopped and started again. Elections,
  * shards and schedules use it. Any thread.
  */
-public final class Claims {
+public final class Claims implements Capability {
 
     private static final Logger log = LoggerFactory.getLogger(Claims.class);
 
@@ -198,8 +199,8 @@ public final class Claims {
         executors = newExecutors;
     }
 
-    /** The node has started. */
-    public void started() {
+    @Override
+    public void onStarted() {
         live = running.get()
                 .map(node -> new Live(
                         node, node.part(ClaimReplica.NAME, ClaimReplica.class).view()))
@@ -208,7 +209,8 @@ public final class Claims {
     }
 
     /** The node has stopped. From now on no group is known. */
-    public void stopped() {
+    @Override
+    public void onClosed() {
         live = null;
     }
 
@@ -247,8 +249,8 @@ public final class Claims {
         }
     }
 
-    /** Takes a notice of the claims on this node. On the loop. */
-    public void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         if (notice instanceof SeatNotice of) {
             Joined here = joined.get(of.group());
             if (here != null) {

@@ -6,14 +6,11 @@ import io.barrel.p2p.access.Revoking;
 import io.barrel.p2p.backup.BackupPort;
 import io.barrel.p2p.delivery.Publications;
 import io.barrel.p2p.discovery.ContactSpec;
-import io.barrel.p2p.event.MemberDown;
-import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.GossipPort;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.links.LinkMigrations;
 import io.barrel.p2p.links.LinkPaths;
 import io.barrel.p2p.lock.LockPort;
-import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.Ending;
 import io.barrel.p2p.loop.Requests;
 import io.barrel.p2p.membership.MembershipPort;
@@ -23,7 +20,6 @@ import io.barrel.p2p.messaging.MessagingPort;
 import io.barrel.p2p.messaging.MessagingStatus;
 import io.barrel.p2p.metrics.SharedLimit;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.path.PathPort;
 import io.barrel.p2p.path.PeerPath;
 import io.barrel.p2p.replica.Answer;
@@ -33,7 +29,6 @@ import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.security.AuthStatus;
-import io.barrel.p2p.security.Authenticator;
 import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.TrustStore;
 import io.barrel.p2p.service.ServicePort;
@@ -46,7 +41,6 @@ import io.barrel.p2p.stream.StreamTerms;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.Connection;
 import io.barrel.p2p.transport.Loop;
-import io.barrel.p2p.transport.TransportListener;
 import io.barrel.p2p.transport.TransportStatistics;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -82,9 +76,7 @@ public final class NodeEngine
 
     private static final Logger log = LoggerFactory.getLogger(NodeEngine.class);
 
-    private final NodeParts parts;
-    private final NodeRuntime runtime;
-    private final NodeThreads threads;
+    private final NodeContext context;
     private final Revoking revoking;
     private final OwnLife life;
     private final Overlay overlay;
@@ -92,116 +84,69 @@ public final class NodeEngine
     private final NodeUpkeep upkeep;
     private final Publications publications;
     private final Ending ending = new Ending();
-    private final Requests requests;
-    private final Completions completions;
     private final Participation participation;
     private final LinkPaths paths;
     private final LinkMigrations migrations;
     private final StoreWriter store;
     private final SyncDriver sync;
 
-    /** Creates a node from its parts, without starting it. */
-    public NodeEngine(NodeParts parts) {
-        this.parts = parts;
-        this.runtime = parts.runtime();
-        Loop loop = parts.transport().loop();
-        this.threads = new NodeThreads(parts);
-        this.completions = new Completions(parts.messaging().completions(), loop);
-        this.requests = new Requests(loop, completions);
+    /** Wires the components of a node, without starting it. */
+    public NodeEngine(NodeContext context) {
+        this.context = context;
+        NodeId self = context.self().node();
+        Loop loop = context.loop;
+        Requests requests = context.requests;
+        NodeThreads threads = context.threads;
         this.store = new StoreWriter(
-                parts.store().store(),
-                parts.store().status(),
+                context.store.store(),
+                context.store.status(),
                 threads.store,
                 loop,
                 requests,
                 this::feed,
-                parts.messaging().memory().changes().most());
-        this.sync = new SyncDriver(parts.self().node(), loop, requests, store, this::feed, () -> DurableParts.of(this));
+                context.shared.memory.changes().most());
+        this.sync = new SyncDriver(self, loop, requests, store, this::feed, () -> DurableParts.of(this));
         this.revoking = new Revoking(
-                parts.revocations(),
-                parts.revocationFile(),
-                parts.trust(),
-                parts.keys()::identity,
-                runtime.clock(),
+                context.revocations,
+                context.revocationFile,
+                context.trust,
+                context.keys::identity,
+                context.runtime.clock(),
                 threads.disk,
                 requests,
                 this::feed);
-        this.life = new OwnLife(parts, threads.disk, () -> requests.post(() -> feed(new NodeInput.Seek())));
-        this.overlay = new Overlay(
-                new OverlayParts(
-                        parts.node(),
-                        parts.transport(),
-                        parts.link(),
-                        parts.gc(),
-                        runtime.random(),
-                        runtime.secureRandom(),
-                        runtime.clock(),
-                        parts::self,
-                        parts.discovery()::contacts,
-                        parts.discovery().adviceWhenAlone(parts.data().path()),
-                        threads.discovery,
-                        parts.statistics(),
-                        this::heard,
-                        parts.notices(),
-                        store::keep,
-                        sync::carryOut,
-                        parts.discovery()::isConclusive,
-                        parts.discovery().hasDirectoryOutside(parts.data().path()),
-                        parts.broadcasts(),
-                        parts.messaging(),
-                        parts.revocations(),
-                        parts.trust(),
-                        revoking::save,
-                        life::adopt,
-                        life::stamped,
-                        this::setBack),
-                requests,
-                completions);
-        this.upkeep = new NodeUpkeep(parts, overlay, threads);
-        this.participation = new Participation(parts.self().node(), overlay, upkeep.announcement(), requests);
+        this.life = new OwnLife(context, () -> requests.post(() -> feed(new NodeInput.Seek())));
+        this.overlay = new Overlay(context, store, sync, revoking, life, this::clockSet);
+        this.upkeep = new NodeUpkeep(context, overlay);
+        this.participation = new Participation(self, overlay, upkeep.announcement(), requests);
         this.paths = new LinkPaths(overlay.links(), loop, requests);
-        this.migrations = new LinkMigrations(overlay.links(), requests, parts.statistics());
+        this.migrations = new LinkMigrations(overlay.links(), requests, context.shared.statistics);
         this.publications = new Publications(
-                parts.self().node(),
-                loop,
-                requests,
-                overlay::isCongested,
-                overlay::feed,
-                parts.messaging().memory().sent());
+                self, loop, requests, overlay::isCongested, overlay::feed, context.shared.memory.sent());
         this.authenticator = new NodeAuthenticator(
-                parts.handshakes(),
-                parts.trust(),
-                parts.authStatistics(),
+                context.handshakes,
+                context.trust,
+                context.shared.authStatistics,
                 overlay::isStale,
                 new Admissions(
-                        parts.admission(), parts.auth().handshakeTimeout().toMillis() / 2, loop, threads.admission),
+                        context.config.admission(),
+                        context.config.auth().handshakeTimeout().toMillis() / 2,
+                        loop,
+                        threads.admission),
                 loop,
                 threads.disk,
-                parts.events()::publish,
+                context.events::publish,
                 overlay.clocks());
     }
 
-    /** Authenticates the connections of the transport. */
-    public Authenticator authenticator() {
-        return authenticator;
-    }
-
-    /** Must be told by the transport of links. */
-    public TransportListener links() {
-        return overlay;
-    }
-
-    /** Gives the replicated parts what they had on disk. The transport must not be open yet. */
-    public void restore() {
-        store.restore(parts.store().takeContent());
-    }
-
-    /** Begins to join. The transport must be open. */
+    /** Restores the replicas from the store, opens the transport, and begins to join. */
     public void start() {
-        Peer self = parts.self();
+        store.restore(context.store.takeContent());
+        context.bound.door().open(authenticator, overlay);
+        Peer self = context.self();
         log.atInfo()
                 .addKeyValue("node", self.node())
-                .addKeyValue("incarnation", parts.incarnation().get())
+                .addKeyValue("incarnation", context.incarnation.get())
                 .log("{} started; others reach it at {} (UDP)", self.node(), self.address());
         upkeep.start(overlay::start);
     }
@@ -216,18 +161,18 @@ public final class NodeEngine
     public NodeInfo info() {
         OverlayState state = overlay.display().state();
         return new NodeInfo(
-                parts.self(),
+                context.self(),
                 state.node(),
                 overlay.display().wallTime(state.since()),
-                parts.incarnation().get(),
-                parts.keys().identity().publicKey().fingerprint(),
+                context.incarnation.get(),
+                context.keys.identity().publicKey().fingerprint(),
                 Version.current(),
                 life.startedAt(),
-                parts.data().path(),
+                context.data.path(),
                 overlay.display().attempts(),
                 overlay.display().isCatchingUp(),
                 state.departed(),
-                parts.transport().quicCodec().orElse(null));
+                context.transport.quicCodec().orElse(null));
     }
 
     /** The current links, newest first. */
@@ -247,12 +192,12 @@ public final class NodeEngine
 
     /** Counts of the transport. */
     public TransportStatistics transport() {
-        return parts.transport().statistics();
+        return context.transport.statistics();
     }
 
     /** The current state of authentication. */
     public AuthStatus authentication() {
-        return parts.authStatistics().status(parts.auth(), parts.trust().size(), parts.keys());
+        return context.shared.authStatistics.status(context.config.auth(), context.trust.size(), context.keys);
     }
 
     /** Publishes a broadcast; see {@link io.barrel.p2p.gossip.Gossip#publish}. The caller does not change the payload any more. */
@@ -321,13 +266,13 @@ public final class NodeEngine
 
     @Override
     public void backup(Path to) {
-        parts.store().store().backup(to);
+        context.store.store().backup(to);
     }
 
     @Override
     public void await(CompletableFuture<?> future, Duration atMost)
             throws InterruptedException, ExecutionException, TimeoutException {
-        parts.runtime().await(future, atMost);
+        context.runtime.await(future, atMost);
     }
 
     private void feed(NodeInput input) {
@@ -336,12 +281,12 @@ public final class NodeEngine
 
     @Override
     public NodeId name() {
-        return parts.self().node();
+        return context.self().node();
     }
 
     @Override
     public boolean isSelf(NodeId node) {
-        return parts.self().node().equals(node);
+        return context.self().node().equals(node);
     }
 
     @Override
@@ -369,22 +314,22 @@ public final class NodeEngine
 
     @Override
     public void onLoop(Runnable task) {
-        parts.transport().loop().execute(task);
+        context.loop.execute(task);
     }
 
     @Override
     public long now() {
-        return parts.transport().loop().now();
+        return context.loop.now();
     }
 
     @Override
     public Runnable schedule(long delayMillis, Runnable task) {
-        return parts.transport().loop().schedule(task, delayMillis)::cancel;
+        return context.loop.schedule(task, delayMillis)::cancel;
     }
 
     @Override
     public long wallMillis() {
-        return runtime.clock().millis();
+        return context.runtime.clock().millis();
     }
 
     @Override
@@ -394,7 +339,7 @@ public final class NodeEngine
 
     @Override
     public <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
-        return parts.transport().loop().awaitable(future);
+        return context.loop.awaitable(future);
     }
 
     /** The current broadcast tree. */
@@ -420,7 +365,7 @@ public final class NodeEngine
 
     /** How many revocations are in force. */
     public int revocationsInForce() {
-        return parts.revocations().inForce();
+        return context.revocations.inForce();
     }
 
     /** Rotation of the keys. */
@@ -440,17 +385,7 @@ public final class NodeEngine
         return participation.leave(2 * GRACE);
     }
 
-    /** An event of the cluster. On the loop. */
-    private void heard(NodeEvent event) {
-        if (event instanceof MemberDown down) {
-            parts.handshakes().peerEnded(down.node());
-        }
-        parts.events().publish(event);
-    }
-
-    /** The clock was ahead and is right now. */
-    private void setBack(NodeOutput.SetBack setBack) {
-        life.setBack(setBack);
+    private void clockSet() {
         upkeep.clockSet();
     }
 
@@ -466,40 +401,40 @@ public final class NodeEngine
             }
         });
         if (!handOverTimeout.isZero()) {
-            ending.step(() -> sync.handOver(handOverTimeout, overlay.commands()::finish, runtime));
+            ending.step(() -> sync.handOver(handOverTimeout, overlay.commands()::finish, context.runtime));
         }
         ending.step(upkeep::stop);
         ending.step(this::endRequests);
-        ending.step(() -> parts.transport().close(CloseReason.SHUTDOWN, GRACE));
+        ending.step(() -> context.transport.close(CloseReason.SHUTDOWN, GRACE));
         // Those that were added meanwhile.
-        ending.step(requests::close);
-        ending.step(completions::finish);
+        ending.step(context.requests::close);
+        ending.step(context.completions::finish);
         ending.step(() -> store.end(GRACE));
-        threads.end(ending, GRACE);
-        ending.step(() -> parts.events().close(GRACE));
-        ending.step(parts.data()::close);
+        context.threads.end(ending, GRACE, context.capabilities::onGraceExpired);
+        ending.step(() -> context.events.close(GRACE));
+        ending.step(context.data::close);
         ending.end();
-        NodeId self = parts.self().node();
+        NodeId self = context.self().node();
         log.atInfo().addKeyValue("node", self).log("{} stopped", self);
     }
 
     private void endRequests() {
-        requests.post(() -> {
+        context.requests.post(() -> {
             // First, because messages know whether they may have been handled.
             feed(new NodeInput.OfExchange(new ExchangeInput.Stop()));
             overlay.streams().stop();
-            requests.close();
+            context.requests.close();
         });
     }
 
     private void await(CompletionStage<Views> leaving) {
         try {
-            runtime.await(leaving.toCompletableFuture(), Duration.ofMillis(3 * GRACE));
+            context.runtime.await(leaving.toCompletableFuture(), Duration.ofMillis(3 * GRACE));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             log.atWarn()
-                    .addKeyValue("node", parts.self().node())
+                    .addKeyValue("node", context.self().node())
                     .log("Leaving did not end in time; peers will see this node as down ({})", e.toString());
         }
     }

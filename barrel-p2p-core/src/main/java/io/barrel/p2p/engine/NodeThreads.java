@@ -1,12 +1,63 @@
 package io.barrel.p2p.engine;
 
+import io.barrel.p2p.claim.Callback;
+import io.barrel.p2p.delivery.EventDispatcher;
+import io.barrel.p2p.delivery.MessagingParts;
 import io.barrel.p2p.loop.Ending;
 import io.barrel.p2p.loop.Executors;
 import io.barrel.p2p.loop.UncaughtErrors;
+import io.barrel.p2p.node.NodeSettings;
+import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.stream.StreamConfig;
+import io.barrel.p2p.transport.Loop;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The threads of a node other than its loop, for work that may block. */
-final class NodeThreads {
+/** The thread pools of one run of a node: those that run code of the application, and those for its own work that may block. */
+public final class NodeThreads {
+
+    /** Subscribers that may wait for a thread: each has one task at most. */
+    private static final int GOSSIP_TASKS = 4_096;
+
+    /**
+     * Callbacks of one kind that may run, and block, at once. One listener or election takes only a few of these threads. They
+     * are started on demand and end when idle.
+     */
+    private static final int CALLBACK_THREADS = 256;
+
+    /** The same for shards: by default, 32 groups may block in all their calls of {@code releasing}. */
+    private static final int SHARD_THREADS = 2_048;
+
+    /** Recurrences that are asked at once. They compute, and thousands may be due together. */
+    private static final int PLANNING_THREADS = 8;
+
+    /** Callbacks of one kind that may wait for a thread: each listener, group or job has a few tasks at most. */
+    private static final int CALLBACK_TASKS = 65_536;
+
+    /** Jobs that may wait for a thread: none does but for a moment. */
+    private static final int JOB_TASKS = 1_024;
+
+    /** Tasks that tell caches of evictions: there is one at a time. */
+    private static final int CACHE_TASKS = 4;
+
+    /** Streams that may wait for a thread: most nodes have no room for so many. */
+    private static final int STREAM_TASKS = 65_536;
+
+    /** Conversations that may wait for a thread: each has one task, or one for each message if its handler takes them in any order. */
+    private static final int HANDLER_TASKS = 65_536;
+
+    /** Futures that may complete at the same time, each with the stages that depend on it. */
+    private static final int REPLY_THREADS = 4;
+
+    /** Futures that may wait for such a thread. */
+    private static final int REPLY_TASKS = 65_536;
 
     private static final int MAX_QUEUED_TASKS = 1_024;
 
@@ -16,7 +67,35 @@ final class NodeThreads {
     /** Policies that may block at once. */
     private static final int ADMISSION_THREADS = 4;
 
-    private final NodeParts parts;
+    private final NodeRuntime runtime;
+    private final String prefix;
+
+    /** Calls listeners to events, one after the other. */
+    final ExecutorService events;
+
+    /** Calls listeners to broadcasts. */
+    public final ExecutorService gossip;
+
+    /** An executor for each kind of callback. */
+    private final Map<Callback, ExecutorService> callbacks = new EnumMap<>(Callback.class);
+
+    /** Runs jobs and handlers of reminders. */
+    public final ExecutorService jobs;
+
+    /** Tells caches what other nodes evict. */
+    public final ExecutorService caches;
+
+    /** Runs handlers of streams. */
+    public final ExecutorService streams;
+
+    /** Runs handlers of messages. */
+    final ExecutorService handlers;
+
+    /** Runs handlers that others wait for, in addition to those that wait themselves. */
+    final ExecutorService beside;
+
+    /** Completes futures, and runs the stages that depend on them. */
+    final ExecutorService replies;
 
     /** Looks for contacts. */
     final ExecutorService discovery;
@@ -33,41 +112,103 @@ final class NodeThreads {
     /** Publishes the endpoint of the node for discovery. */
     final ExecutorService announcement;
 
-    NodeThreads(NodeParts parts) {
-        this.parts = parts;
-        this.discovery = executor("discovery", DISCOVERY_THREADS);
-        this.disk = executor("disk", 1);
-        this.store = executor("store", 1);
-        this.admission = executor("admission", ADMISSION_THREADS);
-        this.announcement = executor("announcement", 1);
+    /**
+     * Creates the pools; their threads start on demand.
+     *
+     * @param factory makes the threads that run code of the application; null for daemon threads
+     * @param failed see {@link UncaughtErrors}
+     */
+    NodeThreads(
+            NodeRuntime runtime,
+            @Nullable ThreadFactory factory,
+            NodeSettings settings,
+            Loop loop,
+            Consumer<Throwable> failed) {
+        this.runtime = runtime;
+        this.prefix = "barrel-p2p-" + settings.self().address().port() + "-";
+        ThreadFactory user = new UncaughtErrors(factory == null ? UncaughtErrors::daemon : factory, failed);
+        this.events = executor(user, "events", 1, EventDispatcher.CAPACITY);
+        this.gossip = executor(user, "gossip", settings.gossip().listenerThreads(), GOSSIP_TASKS);
+        for (Callback kind : Callback.values()) {
+            int threads = switch (kind) {
+                case SHARDS -> SHARD_THREADS;
+                case PLANNING -> PLANNING_THREADS;
+                case MAPS, LEADERS, FITNESS, COMPLETIONS -> CALLBACK_THREADS;
+            };
+            callbacks.put(kind, executor(user, kind.name().toLowerCase(Locale.ROOT), threads, CALLBACK_TASKS));
+        }
+        this.jobs = executor(
+                user,
+                "jobs",
+                settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT).threads(),
+                JOB_TASKS);
+        this.caches = executor(user, "caches", 1, CACHE_TASKS);
+        this.streams = executor(
+                user,
+                "streams",
+                settings.options(StreamConfig.class, StreamConfig.DEFAULT).handlerThreads(),
+                STREAM_TASKS);
+        this.handlers = executor(user, "handlers", settings.messaging().handlerThreads(), HANDLER_TASKS);
+        this.beside = executor(user, "beside", MessagingParts.MAX_BESIDE, MessagingParts.MAX_BESIDE);
+        this.replies = executor(user, "replies", REPLY_THREADS, REPLY_TASKS);
+
+        ThreadFactory own = new UncaughtErrors(UncaughtErrors::daemon, loop::fail);
+        this.discovery = executor(own, "discovery", DISCOVERY_THREADS, MAX_QUEUED_TASKS);
+        this.disk = executor(own, "disk", 1, MAX_QUEUED_TASKS);
+        this.store = executor(own, "store", 1, MAX_QUEUED_TASKS);
+        this.admission = executor(own, "admission", ADMISSION_THREADS, MAX_QUEUED_TASKS);
+        this.announcement = executor(own, "announcement", 1, MAX_QUEUED_TASKS);
     }
 
-    private ExecutorService executor(String purpose, int threads) {
-        String name = "barrel-p2p-" + parts.self().address().port() + "-" + purpose;
-        return parts.runtime()
-                .executor(
-                        name,
-                        threads,
-                        MAX_QUEUED_TASKS,
-                        new UncaughtErrors(
-                                UncaughtErrors::daemon, parts.transport().loop()::fail));
+    private ExecutorService executor(ThreadFactory factory, String purpose, int threads, int capacity) {
+        return runtime.executor(prefix + purpose, threads, capacity, factory);
     }
 
-    /** Ends these threads and those that run code of the application. Each step takes at most the given time. */
-    void end(Ending ending, long graceMillis) {
+    /** The executor of one kind of callback. */
+    public @Nullable ExecutorService callbacks(Callback kind) {
+        return callbacks.get(kind);
+    }
+
+    /**
+     * Shuts down all pools but those of events and the store. Each step takes at most the grace period.
+     *
+     * @param graceExpired runs before callbacks are interrupted
+     */
+    void end(Ending ending, long graceMillis, Runnable graceExpired) {
         // Others run again what does not end now.
-        ending.step(() -> Executors.close(parts.jobs(), graceMillis));
-        ending.step(() -> Executors.close(parts.caches(), graceMillis));
-        ending.step(() -> Executors.close(parts.streams(), graceMillis));
-        ending.step(() -> parts.endCallbacks().accept(graceMillis));
-        ending.step(() -> Executors.close(parts.calls(), graceMillis));
-        ending.step(() -> Executors.close(parts.messaging().beside(), graceMillis));
-        ending.step(() -> Executors.close(parts.messaging().executor(), graceMillis));
-        ending.step(() -> Executors.closeAndFinish(parts.messaging().completions(), graceMillis));
+        ending.step(() -> Executors.close(jobs, graceMillis));
+        ending.step(() -> Executors.close(caches, graceMillis));
+        ending.step(() -> Executors.close(streams, graceMillis));
+        ending.step(() -> endCallbacks(graceMillis, graceExpired));
+        ending.step(() -> Executors.close(gossip, graceMillis));
+        ending.step(() -> Executors.close(beside, graceMillis));
+        ending.step(() -> Executors.close(handlers, graceMillis));
+        ending.step(() -> Executors.closeAndFinish(replies, graceMillis));
         ending.step(() -> Executors.close(announcement, graceMillis));
         ending.step(() -> Executors.close(discovery, graceMillis));
         // No peer waits for a policy any more.
         ending.step(() -> Executors.interrupt(admission));
         ending.step(() -> Executors.close(disk, graceMillis));
+    }
+
+    /** All kinds of callbacks share one grace period; calls that outlast it are interrupted. */
+    private void endCallbacks(long graceMillis, Runnable graceExpired) {
+        callbacks.values().forEach(ExecutorService::shutdown);
+        long end = runtime.clock().millis() + graceMillis;
+        try {
+            for (ExecutorService executor : callbacks.values()) {
+                long left = Math.min(graceMillis, end - runtime.clock().millis());
+                executor.awaitTermination(Math.max(0, left), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        graceExpired.run();
+        callbacks.forEach((kind, executor) -> {
+            List<Runnable> notBegun = Executors.interrupt(executor);
+            if (kind == Callback.COMPLETIONS) {
+                notBegun.forEach(Runnable::run);
+            }
+        });
     }
 }

@@ -17,7 +17,7 @@ import io.barrel.p2p.transport.Loop;
  */
 final class NodeUpkeep {
 
-    private final NodeParts parts;
+    private final NodeContext context;
     private final Overlay overlay;
     private final CertificateUpkeep certificate;
     private final AddressUpkeep address;
@@ -25,28 +25,28 @@ final class NodeUpkeep {
     private final KeyRotation rotation;
 
     /** Does nothing yet. */
-    NodeUpkeep(NodeParts parts, Overlay overlay, NodeThreads threads) {
-        this.parts = parts;
+    NodeUpkeep(NodeContext context, Overlay overlay) {
+        this.context = context;
         this.overlay = overlay;
-        Loop loop = parts.transport().loop();
-        this.announcement =
-                new AnnouncementUpkeep(parts.discovery(), parts::self, threads.announcement, loop, leftovers()::check);
+        Loop loop = context.loop;
+        this.announcement = new AnnouncementUpkeep(
+                context.discovery, context::self, context.threads.announcement, loop, leftovers()::check);
         this.certificate = new CertificateUpkeep(
-                parts.tls(),
-                parts.keys(),
-                parts.transport(),
-                parts.runtime().clock(),
-                threads.disk,
-                new CertificateUpkeep.Ports(overlay::renewLinks, this::rotateCertificate, parts.events()::publish));
+                context.config.tls(),
+                context.keys,
+                context.transport,
+                context.runtime.clock(),
+                context.threads.disk,
+                new CertificateUpkeep.Ports(overlay::renewLinks, this::rotateCertificate, context.events::publish));
         this.address = new AddressUpkeep(
-                parts.address(),
+                context.address,
                 LocalAddresses::ofThisHost,
                 overlay.links(),
                 () -> overlay.roster().count(MemberStatus.ALIVE),
                 loop,
-                threads.disk,
+                context.threads.disk,
                 this::addressChanged);
-        this.rotation = new AnnouncedRotation(parts.keys(), certificate::changed, parts.events()::publish);
+        this.rotation = new AnnouncedRotation(context.keys, certificate::changed, context.events::publish);
     }
 
     private Leftovers leftovers() {
@@ -93,9 +93,9 @@ final class NodeUpkeep {
     }
 
     private void addressChanged() {
-        overlay.feed(new NodeInput.Moved(parts.self().address()));
+        overlay.feed(new NodeInput.Moved(context.self().address()));
         overlay.renewLinks();
         announcement.changed();
-        parts.moved().accept(parts.self().address());
+        context.events.tell(context.shared.addressListeners, context.self().address());
     }
 }

@@ -3,18 +3,19 @@ package io.barrel.p2p.engine;
 import io.barrel.p2p.access.Barrier;
 import io.barrel.p2p.access.Clocks;
 import io.barrel.p2p.access.Refusals;
+import io.barrel.p2p.access.Revoking;
 import io.barrel.p2p.contacts.ContactFinder;
 import io.barrel.p2p.contacts.OverlayContacts;
 import io.barrel.p2p.delivery.ApplicationMessages;
 import io.barrel.p2p.delivery.ApplicationStreams;
 import io.barrel.p2p.delivery.Commands;
+import io.barrel.p2p.delivery.MessagingParts;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.links.ChannelGc;
 import io.barrel.p2p.links.LinkRenewal;
 import io.barrel.p2p.links.LinkView;
 import io.barrel.p2p.links.Probes;
 import io.barrel.p2p.links.WatchedLinks;
-import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.NodeTimers;
 import io.barrel.p2p.loop.Request;
 import io.barrel.p2p.loop.Requests;
@@ -22,16 +23,20 @@ import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipInput.Loss;
 import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.membership.Views;
+import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.ExchangeInput;
+import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.node.NodePorts;
 import io.barrel.p2p.node.NodeTimer;
 import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.store.StoreWriter;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.DialFailure;
 import io.barrel.p2p.transport.DialRequest;
@@ -53,7 +58,15 @@ import org.jspecify.annotations.Nullable;
 /** Passes events of the transport to the machines and the link table of a node, and carries out what they ask for. On the loop. */
 final class Overlay implements TransportListener, LinkTable.Owner {
 
-    private final OverlayParts parts;
+    private final NodeContext context;
+    private final StoreWriter store;
+    private final SyncDriver sync;
+    private final Revoking revoking;
+    private final OwnLife life;
+    private final Runnable clockSet;
+    /** Whether other nodes announce themselves in a discovery directory of this one. */
+    private final boolean sharedDirectory;
+
     private final Transport transport;
     private final Loop loop;
     private final LinkTable links;
@@ -82,28 +95,59 @@ final class Overlay implements TransportListener, LinkTable.Owner {
     private long told;
     private long incarnation;
 
-    Overlay(OverlayParts parts, Requests requests, Completions completions) {
-        this.parts = parts;
-        this.incarnation = parts.node().incarnation();
-        this.transport = parts.transport();
+    /**
+     * Creates the machines and the link table of a node.
+     *
+     * @param clockSet run when the clock was ahead and is right now; must not block
+     */
+    Overlay(
+            NodeContext context,
+            StoreWriter store,
+            SyncDriver sync,
+            Revoking revoking,
+            OwnLife life,
+            Runnable clockSet) {
+        this.context = context;
+        this.store = store;
+        this.sync = sync;
+        this.revoking = revoking;
+        this.life = life;
+        this.clockSet = clockSet;
+        this.sharedDirectory = context.discovery.hasDirectoryOutside(context.data.path());
+        Requests requests = context.requests;
+        NodeThreads threads = context.threads;
+        Memory memory = context.shared.memory;
+        Handlers handlers = context.shared.handlers;
+        this.incarnation = context.settings.incarnation();
+        this.transport = context.transport;
         this.loop = transport.loop();
-        this.clocks = new Clocks(self(), parts.clock(), parts.node().replica().maxClockSkew(), this::feed);
-        this.links = new LinkTable(self(), parts.link(), loop, this);
+        this.clocks = new Clocks(
+                self(), context.runtime.clock(), context.settings.replica().maxClockSkew(), this::feed);
+        this.links = new LinkTable(self(), context.config.link(), loop, this);
         this.watched = new WatchedLinks(links);
         this.view = new LinkView(links);
-        this.barrier = new Barrier(self(), parts.revocations(), parts.trust(), links);
-        this.machine = new NodeMachine(parts.node(), parts.ports(view), this::carryOut);
-        this.feed = new MachineFeed(self(), machine, loop, completions, this::handled);
+        this.barrier = new Barrier(self(), context.revocations, context.trust, links);
+        NodePorts ports = new NodePorts(
+                view::rttNanos,
+                view,
+                context.revocations,
+                address -> handlers.find(address) != null,
+                context.runtime.clock()::millis,
+                context.runtime.random(),
+                context.runtime.secureRandom(),
+                memory);
+        this.machine = new NodeMachine(context.settings, ports, this::carryOut);
+        this.feed = new MachineFeed(self(), machine, loop, context.completions, this::handled);
         this.farewells = new Farewells(loop);
         this.contacts = new OverlayContacts(
                 self(),
                 loop,
-                parts.contacts(),
-                parts.adviceWhenAlone(),
+                context.discovery::contacts,
+                context.discovery.adviceWhenAlone(context.data.path()),
                 new ContactFinder(
-                        parts.self(),
+                        context::self,
                         loop,
-                        parts.worker(),
+                        threads.discovery,
                         this::dial,
                         node -> links.link(node).map(LinkView::peer)),
                 machine.membership(),
@@ -113,36 +157,46 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         this.timers = new NodeTimers(loop, this::fired);
         this.probes = new Probes(
                 links, loop, watched::contains, (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
-        this.orders = new LinkOrders(links, transport, probes, parts.statistics());
+        this.orders = new LinkOrders(links, transport, probes, context.shared.statistics);
         this.messages = new ApplicationMessages(
-                parts.messaging(), requests, this::feed, parts.statistics().requests(), loop, machine::fullestQueue);
-        this.commands = new Commands(
-                self(), loop, requests, this::feed, parts.messaging().memory());
+                new MessagingParts(
+                        context.config.messaging(),
+                        memory,
+                        handlers,
+                        threads.handlers,
+                        threads.beside,
+                        threads.replies),
+                requests,
+                this::feed,
+                context.shared.statistics.requests(),
+                loop,
+                machine::fullestQueue);
+        this.commands = new Commands(self(), loop, requests, this::feed, memory);
         this.streams = new ApplicationStreams(
                 self(),
-                parts.messaging().memory().sent(),
+                memory.sent(),
                 links::link,
                 messages::reach,
                 loop,
-                parts.clock(),
+                context.runtime.clock(),
                 requests,
-                parts.statistics().streams());
-        this.frames = new FrameSorter(links, parts.statistics(), this::handle, streams);
+                context.shared.statistics.streams());
+        this.frames = new FrameSorter(links, context.shared.statistics, this::handle, streams);
         this.gc = new ChannelGc(
-                parts.gc().sweepPeriod(),
-                parts.gc().minAge(),
+                context.config.channelGc().sweepPeriod(),
+                context.config.channelGc().minAge(),
                 links,
                 loop,
                 peer -> watched.contains(peer) || machine.uses(peer, loop.now()) || streams.uses(peer),
                 peer -> machine.awaitsReceipt(peer) || streams.awaitsReceipt(peer),
-                parts.statistics().channelsReaped());
-        this.refusals = new Refusals(parts.statistics(), view::isLinked, links::send);
-        this.renewal = new LinkRenewal(links, loop, () -> parts.self().get().address(), () -> incarnation);
-        this.display = new OverlayDisplay(parts, machine, links, contacts);
+                context.shared.statistics.channelsReaped());
+        this.refusals = new Refusals(context.shared.statistics, view::isLinked, links::send);
+        this.renewal = new LinkRenewal(links, loop, () -> context.self().address(), () -> incarnation);
+        this.display = new OverlayDisplay(context, machine, links, contacts);
     }
 
     private NodeId self() {
-        return parts.node().self().node();
+        return context.settings.self().node();
     }
 
     /** The state that users see. Any thread. */
@@ -354,7 +408,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
             return;
         }
         told = machine.handled();
-        parts.stamped().accept(machine.latestStamp());
+        life.stamped(machine.latestStamp());
         if (machine.membership().handled() != shown) {
             shown = machine.membership().handled();
             watched.set(machine.membership().engaged());
@@ -375,19 +429,19 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         } else if (output instanceof NodeOutput.Cancel cancel) {
             timers.cancel(cancel.timer());
         } else if (output instanceof NodeOutput.Deliver deliver) {
-            parts.broadcasts().accept(deliver.id(), deliver.broadcast());
+            context.shared.subscribers.deliver(deliver.id(), deliver.broadcast());
         } else if (output instanceof NodeOutput.Emit emit) {
             display.add(emit.event());
             if (emit.event() instanceof MemberDown down && !watched.contains(down.node())) {
-                gc.died(down.node(), parts.link().idleTimeout().toMillis());
+                gc.died(down.node(), context.config.link().idleTimeout().toMillis());
             }
         } else if (output instanceof NodeOutput.Notify notify) {
-            parts.notices().accept(notify.notice());
+            context.capabilities.onNotice(notify.notice());
         } else if (output instanceof NodeOutput.Keep keep) {
-            parts.kept().accept(keep);
+            store.keep(keep);
         } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
             contacts.syncChanged();
-            parts.sync().accept(output);
+            sync.carryOut(output);
         } else if (output instanceof NodeOutput.FindContact find) {
             contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
         } else if (output instanceof NodeOutput.Parted) {
@@ -398,10 +452,11 @@ final class Overlay implements TransportListener, LinkTable.Owner {
             contacts.seekStranger(output instanceof NodeOutput.TryContacts);
         } else if (output instanceof NodeOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
-            parts.adoption().accept(incarnation);
+            life.adopt(incarnation);
         } else if (output instanceof NodeOutput.SetBack setBack) {
             incarnation = setBack.incarnation();
-            parts.setBack().accept(setBack);
+            life.setBack(setBack);
+            clockSet.run();
             renewal.begin();
         } else if (output instanceof NodeOutput.OfClocks of) {
             clocks.tell(of.news());
@@ -410,12 +465,12 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         } else if (output instanceof NodeOutput.Answered answered) {
             commands.answered(answered);
         } else if (output instanceof NodeOutput.Revoked revoked) {
-            parts.revoked().run();
+            revoking.save();
             barrier.close(revoked.node());
         } else if (output instanceof NodeOutput.Violated violated) {
             frames.violated(violated.peer(), violated.detail());
         } else if (output instanceof NodeOutput.Dropped dropped) {
-            parts.statistics().count(dropped);
+            context.shared.statistics.count(dropped);
         } else {
             orders.carryOut(output);
         }
@@ -423,11 +478,19 @@ final class Overlay implements TransportListener, LinkTable.Owner {
 
     private void contactsTried(boolean none, boolean refused, boolean outnumbered) {
         ContactsResult refusal = outnumbered ? ContactsResult.OUTNUMBERED : ContactsResult.REFUSED;
-        feed(new NodeInput.ContactsTried(refused ? refusal : parts.unanswered(none)));
+        feed(new NodeInput.ContactsTried(refused ? refusal : unanswered(none)));
+    }
+
+    /** What follows if no contact has answered; {@code none} if there was none to try. */
+    private ContactsResult unanswered(boolean none) {
+        if (!none || !context.discovery.isConclusive()) {
+            return ContactsResult.UNANSWERED;
+        }
+        return sharedDirectory || context.trust.pins().isEmpty() ? ContactsResult.ALONE : ContactsResult.NO_CONTACT;
     }
 
     private void fired(NodeTimer timer) {
-        parts.statistics().count(timer);
+        context.shared.statistics.count(timer);
         feed(new NodeInput.TimerFired(timer));
     }
 

@@ -2,6 +2,7 @@ package io.barrel.p2p.engine;
 
 import io.barrel.p2p.contacts.OverlayContacts;
 import io.barrel.p2p.contacts.TriedContacts;
+import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
@@ -21,7 +22,7 @@ import java.util.List;
  */
 final class OverlayDisplay {
 
-    private final OverlayParts parts;
+    private final NodeContext context;
     private final NodeMachine machine;
     private final LinkTable links;
     private final OverlayContacts contacts;
@@ -35,17 +36,17 @@ final class OverlayDisplay {
     private volatile OverlayState state;
     private volatile GossipStatus gossip = GossipStatus.NONE;
 
-    OverlayDisplay(OverlayParts parts, NodeMachine machine, LinkTable links, OverlayContacts contacts) {
-        this.parts = parts;
+    OverlayDisplay(NodeContext context, NodeMachine machine, LinkTable links, OverlayContacts contacts) {
+        this.context = context;
         this.machine = machine;
         this.links = links;
         this.contacts = contacts;
         this.log = new EventLog(
-                parts.node().self().node(),
-                parts.revocations().cluster(),
-                parts.transport().loop(),
+                context.settings.self().node(),
+                context.revocations.cluster(),
+                context.loop,
                 () -> machine.roster().view().count(MemberStatus.ALIVE));
-        this.state = OverlayState.initial(parts.transport().loop().now());
+        this.state = OverlayState.initial(context.loop.now());
     }
 
     /** The current broadcast tree. Any thread. */
@@ -60,7 +61,7 @@ final class OverlayDisplay {
 
     /** The time of the wall clock, as it is set now, at a time of the loop's clock. Any thread. */
     Instant wallTime(long loopMillis) {
-        return parts.clock().instant().minusMillis(parts.transport().loop().now() - loopMillis);
+        return context.runtime.clock().instant().minusMillis(context.loop.now() - loopMillis);
     }
 
     /** The results of the contacts tried last. Any thread. */
@@ -71,22 +72,20 @@ final class OverlayDisplay {
 
     /** Whether the node has just started and does not know the members yet. Any thread. */
     boolean isCatchingUp() {
-        return comparison.isAwaited(
-                parts.transport().statistics().bytesReceived() > 0,
-                parts.transport().loop().now());
+        return comparison.isAwaited(context.transport.statistics().bytesReceived() > 0, context.loop.now());
     }
 
     /** The current views. Any thread. */
     Views views() {
         return state.views(
-                parts.node().membership(),
-                parts.transport().loop().now(),
-                parts.clock().instant());
+                context.settings.membership(),
+                context.loop.now(),
+                context.runtime.clock().instant());
     }
 
     /** The node dials another one. */
     void dialling() {
-        comparison.dialling(parts.transport().loop().now());
+        comparison.dialling(context.loop.now());
     }
 
     /** Adds an event that is published after the next state. */
@@ -124,16 +123,13 @@ final class OverlayDisplay {
                 machine.membership().left(),
                 losses.departed(this::hasLeft),
                 contacts.known(),
-                parts.transport().loop().now());
+                context.loop.now());
     }
 
     private void publish() {
         gossip = machine.gossip().status();
         if (!comparison.isOver()) {
-            comparison.follow(
-                    state.node(),
-                    machine.hasCompared(),
-                    parts.transport().loop().now());
+            comparison.follow(state.node(), machine.hasCompared(), context.loop.now());
         }
         if (emitted.isEmpty()) {
             return;
@@ -142,8 +138,11 @@ final class OverlayDisplay {
         emitted.clear();
         log.tell(events);
         for (NodeEvent event : events) {
-            parts.statistics().count(event);
-            parts.events().accept(event);
+            context.shared.statistics.count(event);
+            if (event instanceof MemberDown down) {
+                context.handshakes.peerEnded(down.node());
+            }
+            context.events.publish(event);
         }
     }
 

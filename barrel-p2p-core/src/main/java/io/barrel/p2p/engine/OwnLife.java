@@ -15,7 +15,7 @@ final class OwnLife {
 
     private static final Logger log = LoggerFactory.getLogger(OwnLife.class);
 
-    private final NodeParts parts;
+    private final NodeContext context;
     private final Executor disk;
     private final Runnable signed;
     private final StampReserve stamps;
@@ -29,16 +29,15 @@ final class OwnLife {
     /**
      * The incarnation with which the node starts.
      *
-     * @param disk runs what blocks
      * @param signed run on the thread of the disk when the succession of the identity was signed again
      */
-    OwnLife(NodeParts parts, Executor disk, Runnable signed) {
-        this.parts = parts;
-        this.disk = disk;
+    OwnLife(NodeContext context, Runnable signed) {
+        this.context = context;
+        this.disk = context.threads.disk;
         this.signed = signed;
-        this.startedAt = parts.runtime().clock().instant();
+        this.startedAt = context.runtime.clock().instant();
         this.stamps = new StampReserve(
-                parts.data(), disk, parts.node().replica().maxClockSkew().toMillis());
+                context.data, disk, context.settings.replica().maxClockSkew().toMillis());
     }
 
     /** When the node started, by the present clock. Any thread. */
@@ -53,8 +52,8 @@ final class OwnLife {
 
     /** Others knew this node by a later incarnation: it uses a greater one from now on, also after a restart. */
     void adopt(long incarnation) {
-        parts.incarnation().set(incarnation);
-        disk.execute(() -> write(incarnation, () -> parts.data().adoptIncarnation(incarnation - 1)));
+        context.incarnation.set(incarnation);
+        disk.execute(() -> write(incarnation, () -> context.data.adoptIncarnation(incarnation - 1)));
     }
 
     /**
@@ -63,21 +62,21 @@ final class OwnLife {
      */
     void setBack(NodeOutput.SetBack setBack) {
         long incarnation = setBack.incarnation();
-        parts.incarnation().set(incarnation);
+        context.incarnation.set(incarnation);
         stamps.setBack(incarnation);
-        if (startedAt.isAfter(parts.runtime().clock().instant())) {
+        if (startedAt.isAfter(context.runtime.clock().instant())) {
             startedAt = startedAt.minusMillis(setBack.aheadMillis());
         }
         log.atDebug()
-                .addKeyValue("node", parts.self().node())
+                .addKeyValue("node", context.self().node())
                 .addKeyValue("incarnation", incarnation)
                 .log("The clock was {} ahead and is right now", TimeText.of(setBack.aheadMillis()));
         disk.execute(() -> {
-            parts.trust().correctDates();
-            if (parts.keys().signAgain()) {
+            context.trust.correctDates();
+            if (context.keys.signAgain()) {
                 signed.run();
             }
-            write(incarnation, () -> parts.data().goOnAs(incarnation));
+            write(incarnation, () -> context.data.goOnAs(incarnation));
         });
     }
 
@@ -87,7 +86,7 @@ final class OwnLife {
         } catch (IOException | MalformedInputException e) {
             log.atError()
                     .setCause(e)
-                    .addKeyValue("node", parts.self().node())
+                    .addKeyValue("node", context.self().node())
                     .log(
                             "Incarnation {} could not be written; peers may take the next start for an earlier one",
                             incarnation);

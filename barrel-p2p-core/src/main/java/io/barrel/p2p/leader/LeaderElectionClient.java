@@ -1,5 +1,6 @@
 package io.barrel.p2p.leader;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.ClaimOptions;
 import io.barrel.p2p.claim.ClaimOptions.Placement;
 import io.barrel.p2p.claim.Claims;
@@ -22,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The elections of a node. It keeps them while the node is stopped and started again. Any thread. */
-public final class LeaderElectionClient implements LeaderElection {
+public final class LeaderElectionClient implements LeaderElection, Capability {
 
     /** The names of the groups of claims that are elections. */
     static final GroupNames NAMES = new GroupNames("leader:", "an election", MAX_NAME);
@@ -83,7 +84,7 @@ public final class LeaderElectionClient implements LeaderElection {
         return campaign.resign(abstain);
     }
 
-    /** Registers the meters of elections. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         for (Leading leading : Leading.values()) {
             Gauge.builder("barrel.p2p.leader.elections", this, client -> client.count(leading))
@@ -108,13 +109,13 @@ public final class LeaderElectionClient implements LeaderElection {
                 .count();
     }
 
-    /** The node starts, and has entered no election yet. */
-    public void started() {
+    @Override
+    public void onStarted() {
         campaigns.values().forEach(Campaign::started);
     }
 
-    /** The node has stopped. */
-    public void stopped() {
+    @Override
+    public void onStopped() {
         campaigns.values().forEach(campaign -> campaign.end(LossReason.STOPPED));
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.lock;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.lock.Lease.Result;
 import io.barrel.p2p.map.LockMap;
 import io.barrel.p2p.messaging.Handlers;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * The locks of a node that may be started and stopped. Any node gets a free lock, and until when a lock is held is
  * replicated and on disk. Pauses and network partitions can lead to two holders. Any thread; no method blocks.
  */
-public final class Locks {
+public final class Locks implements Capability {
 
     /** How long a request waits for a leader to decide. Longer than a node that finds no other waits before it leads. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -151,8 +152,8 @@ public final class Locks {
         }
     }
 
-    /** Answers other nodes from now on. */
-    public void answer(Handlers handlers) {
+    @Override
+    public void registerHandlers(Handlers handlers) {
         // In order, so that a request that is taken back does not overtake the request itself.
         handlers.add(ADDRESS, this::received);
         handlers.add(COPY_ADDRESS, MessageHandler.unordered(this::copy));
@@ -176,8 +177,8 @@ public final class Locks {
                 : of.map.copy(message.from(), message.payload()).thenApply(stored -> ByteBuffer.allocate(0));
     }
 
-    /** The node has started. */
-    public void started() {
+    @Override
+    public void onStarted() {
         engine.get().ifPresent(node -> {
             // Greater than the tokens of an earlier process with the same name.
             tokens.accumulateAndGet(node.wallMillis() << 20, Math::max);
@@ -189,8 +190,8 @@ public final class Locks {
         });
     }
 
-    /** Takes a notice of any part. On the loop. */
-    public void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         RunningLocks of = running;
         Set<ByteString> keys = LockMap.changed(notice);
         if (of != null && !keys.isEmpty()) {
@@ -198,8 +199,8 @@ public final class Locks {
         }
     }
 
-    /** The node has stopped. */
-    public void stopped() {
+    @Override
+    public void onStopped() {
         RunningLocks of = running;
         running = null;
         if (of != null) {

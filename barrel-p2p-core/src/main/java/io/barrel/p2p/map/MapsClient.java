@@ -1,5 +1,6 @@
 package io.barrel.p2p.map;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.concurrent.DelayScheduler;
 import io.barrel.p2p.error.NotRunning;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The maps of a node that may be started and stopped. Any thread. */
-public final class MapsClient implements ReplicatedMaps {
+public final class MapsClient implements ReplicatedMaps, Capability {
 
     /** For how many maps it is logged that their entries cannot be read. */
     private static final int MOST_LINES = 100;
@@ -169,9 +170,9 @@ public final class MapsClient implements ReplicatedMaps {
         retries.schedule(task, RETRY_MILLIS);
     }
 
-    /** The node has started. */
+    @Override
     @SuppressWarnings("FutureReturnValueIgnored") // if it fails, nobody waits for it
-    public void started() {
+    public void onStarted() {
         pending.clear();
         pendingForms.clear();
         running.get().ifPresent(node -> {
@@ -187,12 +188,14 @@ public final class MapsClient implements ReplicatedMaps {
     }
 
     /** The node stops, and the grace period of listeners is over. No further call begins until the next start. */
-    public void stopping() {
+    @Override
+    public void onGraceExpired() {
         listeners.forEach(Listening::suspend);
     }
 
     /** The node has stopped. Listeners go on with its next start. */
-    public void stopped() {
+    @Override
+    public void onStopped() {
         retries.stop();
     }
 
@@ -206,8 +209,8 @@ public final class MapsClient implements ReplicatedMaps {
         }
     }
 
-    /** Called on the loop when a part notifies the application. */
-    public void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         if (notice instanceof MapNotice of) {
             for (Listening<?, ?> listening : listeners) {
                 Collection<ByteString> keys = of.changed().get(listening.map());
@@ -218,7 +221,7 @@ public final class MapsClient implements ReplicatedMaps {
         }
     }
 
-    /** Binds its meters. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         meters.bindTo(registry);
     }

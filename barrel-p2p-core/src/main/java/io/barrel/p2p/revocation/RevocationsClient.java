@@ -1,5 +1,6 @@
 package io.barrel.p2p.revocation;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.Gauge;
@@ -11,7 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The revocations of a node that may be started and stopped. Any thread. */
-public final class RevocationsClient implements Revocations {
+public final class RevocationsClient implements Revocations, Capability {
 
     private final Supplier<Optional<? extends Revocations>> running;
     private final Supplier<Number> inForce;
@@ -48,7 +49,7 @@ public final class RevocationsClient implements Revocations {
         return running.get().filter(revocations -> revocations.isRevoked(node)).isPresent();
     }
 
-    /** Binds their meter. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("barrel.p2p.revocations", inForce)
                 .description("Revocations in force on this node")

@@ -1,5 +1,6 @@
 package io.barrel.p2p.roster;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.Gauge;
@@ -9,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The roster of a node that may be started and stopped; empty while the node does not run. Any thread. */
-public final class RosterClient implements Roster {
+public final class RosterClient implements Roster, Capability {
 
     private final Supplier<Optional<? extends Roster>> running;
     private final NotRunning notRunning;
@@ -52,7 +53,7 @@ public final class RosterClient implements Roster {
         return now().map(Roster::suspicions).orElse(List.of());
     }
 
-    /** Binds its meters. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         for (MemberStatus status : MemberStatus.values()) {
             Gauge.builder("barrel.p2p.roster.members", running, source -> count(source, status))

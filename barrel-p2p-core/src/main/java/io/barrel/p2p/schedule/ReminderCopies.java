@@ -1,5 +1,6 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Has entries of this node written to the disk of a neighbour, and writes those of others. Any thread. */
-public final class ReminderCopies {
+public final class ReminderCopies implements Capability {
 
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "hold";
 
@@ -39,8 +40,8 @@ public final class ReminderCopies {
         this.messaging = messaging;
     }
 
-    /** Writes entries of other nodes from now on. */
-    public void answer(Handlers handlers) {
+    @Override
+    public void registerHandlers(Handlers handlers) {
         handlers.add(ADDRESS, MessageHandler.unordered(this::hold));
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.ClaimPort;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.GroupView.Participant;
@@ -34,7 +35,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** The reminders of a node. It keeps its handlers while the node is stopped and started again. Any thread. */
-public final class RemindersClient implements Reminders {
+public final class RemindersClient implements Reminders, Capability {
 
     private static final Logger log = LoggerFactory.getLogger(RemindersClient.class);
 
@@ -302,7 +303,7 @@ public final class RemindersClient implements Reminders {
                 .orElse(0L);
     }
 
-    /** Registers the meters of reminders. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         meters.bindTo(registry);
     }
@@ -312,8 +313,8 @@ public final class RemindersClient implements Reminders {
         return !topics.isEmpty() || !atWork.isEmpty();
     }
 
-    /** The node has started. */
-    public void started() {
+    @Override
+    public void onStarted() {
         pending.clear();
         topics.forEach((topic, handled) -> tell(new ReminderCommand.Handle(topic, handled.timeoutMillis)));
     }
@@ -327,8 +328,8 @@ public final class RemindersClient implements Reminders {
                 }));
     }
 
-    /** Takes a notice of the reminders on this node. On the loop. */
-    public void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         if (notice instanceof ReminderPlanRequest request) {
             plan(request);
         } else if (notice instanceof TaskNotice of && !of.isJob()) {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.ClaimPort;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.Claims;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The jobs of a node. It keeps them while the node is stopped and started again. Any thread. */
-public final class SchedulesClient implements Schedules {
+public final class SchedulesClient implements Schedules, Capability {
 
     private static final Logger log = LoggerFactory.getLogger(SchedulesClient.class);
 
@@ -176,7 +177,7 @@ public final class SchedulesClient implements Schedules {
         reader = newReader;
     }
 
-    /** Registers the meters of jobs. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         meters.bindTo(registry);
     }
@@ -199,8 +200,8 @@ public final class SchedulesClient implements Schedules {
         to.execute(task);
     }
 
-    /** The node has started. */
-    public void started() {
+    @Override
+    public void onStarted() {
         jobs.values().forEach(job -> tell(job.declare()));
         turnedOff.forEach(name -> tell(new ScheduleCommand.TurnOff(name, true)));
     }
@@ -215,8 +216,8 @@ public final class SchedulesClient implements Schedules {
         tell(new ScheduleCommand.Look());
     }
 
-    /** The node has stopped. */
-    public void stopped() {
+    @Override
+    public void onStopped() {
         retired.complete(null);
     }
 
@@ -248,8 +249,8 @@ public final class SchedulesClient implements Schedules {
         return ends;
     }
 
-    /** Takes a notice of the schedules on this node. On the loop. */
-    public void heard(PartNotice notice) {
+    @Override
+    public void onNotice(PartNotice notice) {
         if (notice instanceof TaskNotice task && task.isJob()) {
             if (task instanceof TaskNotice.Run run) {
                 begin(run);

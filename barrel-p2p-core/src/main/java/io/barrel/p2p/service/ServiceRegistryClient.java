@@ -1,5 +1,6 @@
 package io.barrel.p2p.service;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The registry of a node that may be started and stopped. After a restart the node offers its services again. Any thread. */
-public final class ServiceRegistryClient implements ServiceRegistry, LocalServices {
+public final class ServiceRegistryClient implements ServiceRegistry, LocalServices, Capability {
 
     /** How long after the start the first contact may be dialled: its name is looked up before. */
     private static final Duration FIRST_CONTACT = Duration.ofSeconds(3);
@@ -77,14 +78,14 @@ public final class ServiceRegistryClient implements ServiceRegistry, LocalServic
         this.early = new EarlyCalls(this::mayBeKnownSoon, nanos, onBehalf);
     }
 
-    /** The node has started. */
-    public void started() {
+    @Override
+    public void onStarted() {
         startedNanos = nanos.getAsLong();
         offered.forEach(this::offer);
     }
 
-    /** The node has stopped. */
-    public void stopped() {
+    @Override
+    public void onStopped() {
         early.awaitIdle();
     }
 

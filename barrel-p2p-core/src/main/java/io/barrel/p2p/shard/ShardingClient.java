@@ -1,5 +1,6 @@
 package io.barrel.p2p.shard;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.ClaimOptions;
 import io.barrel.p2p.claim.ClaimOptions.Placement;
 import io.barrel.p2p.claim.Claims;
@@ -21,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /** The shards of a node. It keeps its groups while the node is stopped and started again. Any thread. */
-public final class ShardingClient implements Sharding {
+public final class ShardingClient implements Sharding, Capability {
 
     private static final GroupNames NAMES = new GroupNames("shards:", "a group", MAX_NAME);
 
@@ -58,8 +59,8 @@ public final class ShardingClient implements Sharding {
         }
     }
 
-    /** The node starts, and has no partitions yet. */
-    public void started() {
+    @Override
+    public void onStarted() {
         live.forEach(JoinedGroup::started);
     }
 
@@ -77,11 +78,12 @@ public final class ShardingClient implements Sharding {
      *
      * @return completes when the calls have returned
      */
-    public CompletableFuture<Void> abandon() {
+    @Override
+    public CompletableFuture<Void> onLeaving() {
         return forAll(JoinedGroup::abandon);
     }
 
-    /** As {@link #abandon}, and hands the partitions over when the calls have returned, or after a second. */
+    /** As {@link #onLeaving}, and hands the partitions over when the calls have returned, or after a second. */
     @SuppressWarnings("FutureReturnValueIgnored") // abandoning does not fail
     public CompletableFuture<Void> retireNow() {
         return forAll(group -> {
@@ -92,8 +94,8 @@ public final class ShardingClient implements Sharding {
         });
     }
 
-    /** The node stops, and the grace period of listeners is over. */
-    public void stopping() {
+    @Override
+    public void onGraceExpired() {
         live.forEach(JoinedGroup::stopping);
     }
 
@@ -101,7 +103,7 @@ public final class ShardingClient implements Sharding {
         return CompletableFuture.allOf(live.stream().map(step).toArray(CompletableFuture[]::new));
     }
 
-    /** Registers the meters of shards. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         gauge(registry, "active", JoinedGroup::active);
         gauge(registry, "acquiring", JoinedGroup::acquiring);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.store;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.replica.PartPort;
 import io.micrometer.core.instrument.Gauge;
@@ -16,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** The synchronization of a node that may be started and stopped, and its meters. Any thread. */
-public final class SynchronizationClient implements Synchronization {
+public final class SynchronizationClient implements Synchronization, Capability {
 
     private final Supplier<Optional<? extends PartPort>> running;
     private final NotRunning notRunning;
@@ -75,7 +76,7 @@ public final class SynchronizationClient implements Synchronization {
                         new IllegalStateException(notRunning.cannot("wait for the synchronization"))));
     }
 
-    /** Registers its meters. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         for (SyncState state : SyncState.values()) {
             gauge("sync.state", "1 for the state of the synchronization, else 0", of -> of.state() == state ? 1 : 0)

@@ -1,5 +1,6 @@
 package io.barrel.p2p.stream;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.messaging.Message;
@@ -17,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Passes the streams that other nodes open to the handlers of this one. Kept over restarts of the node. Any thread. */
-public final class StreamAcceptor {
+public final class StreamAcceptor implements Capability {
 
     private static final Logger log = LoggerFactory.getLogger(StreamAcceptor.class);
 
@@ -36,8 +37,8 @@ public final class StreamAcceptor {
         this.running = running;
     }
 
-    /** Answers the messages with which other nodes open streams. */
-    public void answer(Handlers handlers) {
+    @Override
+    public void registerHandlers(Handlers handlers) {
         handlers.add(StreamPort.ADDRESS, MessageHandler.unordered(this::asked));
     }
 

@@ -26,12 +26,12 @@ class LeaderElectionClientTests {
 
     private void start() {
         claims.runOn(Runnable::run);
-        leaders.started();
+        leaders.onStarted();
     }
 
     private void lead(long term) {
         Fence fence = new Fence(term, NodeId.of("a@test"));
-        claims.heard(new SeatNotice.Granted(LeaderElectionClient.NAMES.group("rollup"), 0, fence));
+        claims.onNotice(new SeatNotice.Granted(LeaderElectionClient.NAMES.group("rollup"), 0, fence));
     }
 
     /** As a bean does that listens from its constructor. */

@@ -43,7 +43,7 @@ class RemindersClientTests {
         AnsweringNode node = new AnsweringNode(Answer.DONE);
         RemindersClient reminders = of(node);
         reminders.handle("t", occurrence -> {});
-        reminders.heard(new TaskNotice.Run(
+        reminders.onNotice(new TaskNotice.Run(
                 "t", "a", new Declaration("", Missed.ONCE, 0, 1), Turn.of(AnsweringNode.WALL_MILLIS, 0, 0)));
         assertThat(node.commands).hasSize(2).allMatch(Command::mustBeTaken);
         reminders.schedule("t", "a", Reminder.in(Duration.ofDays(1)));

@@ -29,7 +29,7 @@ class SchedulesClientTests {
         CompletableFuture<Void> first = schedules.retire(false);
         CompletableFuture<Void> second = schedules.retire(false);
         assertThat(first).isNotDone();
-        schedules.heard(new ScheduleNotice.Retired());
+        schedules.onNotice(new ScheduleNotice.Retired());
         assertThat(first).isCompleted();
         assertThat(second).isCompleted();
         assertThat(node.commands)
@@ -50,14 +50,14 @@ class SchedulesClientTests {
         List<Runnable> threads = new ArrayList<>();
         schedules.runOn(threads::add);
         ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
-        schedules.heard(new TaskNotice.Run(
+        schedules.onNotice(new TaskNotice.Run(
                 ScheduleCodec.JOBS,
                 "a",
                 new Declaration("", Missed.ONCE, 0, 1),
                 new Turn(AnsweringNode.WALL_MILLIS, 0, 1, 0, 0)));
         job.close();
         assertThat(schedules.retire(false)).isNotDone();
-        schedules.stopped();
+        schedules.onStopped();
         threads.get(0).run();
         assertThat(schedules.retire(false)).as("without jobs and runs").isDone();
     }

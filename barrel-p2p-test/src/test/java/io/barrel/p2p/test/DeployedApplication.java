@@ -191,7 +191,7 @@ final class DeployedApplication extends SimApplication {
     }
 
     void notified(PartNotice notice) {
-        reminders.heard(notice);
+        reminders.onNotice(notice);
     }
 
     @Override

@@ -88,7 +88,7 @@ final class JobWatch implements SimProtocols.Listener {
     public void notified(int node, PartNotice notice) {
         Application application = applications.get(node);
         if (application != null && application.life == cluster.protocols().life(node)) {
-            application.client.heard(notice);
+            application.client.onNotice(notice);
         }
     }
 

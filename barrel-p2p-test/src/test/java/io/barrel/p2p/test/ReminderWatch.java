@@ -160,7 +160,7 @@ public final class ReminderWatch implements SimProtocols.Listener {
     public void notified(int node, PartNotice notice) {
         Application application = applications.get(node);
         if (application != null && application.isAlive()) {
-            application.client.heard(notice);
+            application.client.onNotice(notice);
         }
     }
 

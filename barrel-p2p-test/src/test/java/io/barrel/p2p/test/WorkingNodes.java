@@ -164,8 +164,8 @@ final class WorkingNodes implements SimProtocols.Listener, AutoCloseable {
     public void notified(int node, PartNotice notice) {
         Application application = applications.get(node);
         if (application != null && application.isAlive()) {
-            application.jobs.heard(notice);
-            application.reminders.heard(notice);
+            application.jobs.onNotice(notice);
+            application.reminders.onNotice(notice);
         }
     }
 
@@ -232,7 +232,7 @@ final class WorkingNodes implements SimProtocols.Listener, AutoCloseable {
 
         Application(int node) {
             super(cluster, node);
-            claims.started();
+            claims.onStarted();
             jobs.bindTo(meters);
             reminders.bindTo(meters);
             jobs.runOn(task -> soon(() -> {
