@@ -16,13 +16,7 @@ public sealed interface EvictionCommand extends Command {
      *
      * @param mustBeTaken true if it makes up for evictions that were not taken; there is one such command at a time
      */
-    record Evict(List<Eviction> evictions, boolean mustBeTaken) implements EvictionCommand {
-
-        /** Creates it for one eviction. */
-        public Evict(Eviction eviction) {
-            this(List.of(eviction), false);
-        }
-    }
+    record Evict(List<Eviction> evictions, boolean mustBeTaken) implements EvictionCommand {}
 
     /** A node that has left has evicted something. Its scope is not known, so all nodes must do so too. */
     record PassOn(Eviction eviction) implements EvictionCommand {}

@@ -28,13 +28,7 @@ public final class GroupView {
      * @param seats how many seats the group has, according to that node; it gets none if the others have another number
      * @param priority as in its {@link ClaimOptions}
      */
-    public record Participant(NodeId node, boolean eligible, int seats, int priority) {
-
-        /** A participant with the priority 0. */
-        public Participant(NodeId node, boolean eligible, int seats) {
-            this(node, eligible, seats, 0);
-        }
-    }
+    public record Participant(NodeId node, boolean eligible, int seats, int priority) {}
 
     /** How many seats the group has; 0 without participants. */
     public int seats() {

@@ -54,12 +54,7 @@ sealed interface MapChange extends Command {
     }
 
     /** Removes a key. */
-    record Remove(String map, ByteString key, List<ByteString> otherForms) implements MapChange {
-
-        Remove(String map, ByteString key) {
-            this(map, key, List.of());
-        }
-    }
+    record Remove(String map, ByteString key, List<ByteString> otherForms) implements MapChange {}
 
     /** Removes all keys. */
     record Clear(String map) implements MapChange {}

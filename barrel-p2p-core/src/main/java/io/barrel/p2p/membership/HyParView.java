@@ -351,11 +351,6 @@ public final class HyParView {
         return views.active().size();
     }
 
-    /** Peers in the passive view. */
-    public int passiveCount() {
-        return views.passive().size();
-    }
-
     /** Proposals without an answer, at most {@code 2 * activeSize + 8}. */
     public int pending() {
         return requests.pending();

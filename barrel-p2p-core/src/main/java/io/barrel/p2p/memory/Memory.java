@@ -67,11 +67,6 @@ public final class Memory {
                         + " MiB of heap that they may, and a larger heap or memory.data-percent allows more");
     }
 
-    /** More than any test or simulation needs. */
-    public static Memory ample() {
-        return new Memory(LARGEST);
-    }
-
     private static Budget budget(long bytes, String what) {
         return new Budget(
                 bytes,

@@ -27,17 +27,4 @@ public record NodePorts(
         LongSupplier wallMillis,
         RandomGenerator membershipRandom,
         RandomGenerator random,
-        Memory memory) {
-
-    /** With more memory than a node needs that exists only in a simulation. */
-    public NodePorts(
-            Proximity proximity,
-            NodeLinks links,
-            RevocationBook revocations,
-            Predicate<String> handles,
-            LongSupplier wallMillis,
-            RandomGenerator membershipRandom,
-            RandomGenerator random) {
-        this(proximity, links, revocations, handles, wallMillis, membershipRandom, random, Memory.ample());
-    }
-}
+        Memory memory) {}

@@ -16,7 +16,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -227,12 +226,6 @@ public final class RevocationBook implements Revoked {
             of.signed().keys().stream().filter(of::barsKey).forEach(keys::add);
         }
         return new Bars(Set.copyOf(nodes), Set.copyOf(keys), inForce);
-    }
-
-    /** The present revocation of a node by that issuer. */
-    synchronized Optional<Revocation> find(PublicKey issuerKey, NodeId node) {
-        return Optional.ofNullable(held.get(RevocationCodec.key(issuerKey, node)))
-                .map(this::shown);
     }
 
     private Revocation shown(HeldRevocation of) {

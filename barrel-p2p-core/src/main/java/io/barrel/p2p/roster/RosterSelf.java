@@ -25,9 +25,4 @@ public record RosterSelf(
     public RosterSelf {
         metadata = Map.copyOf(metadata);
     }
-
-    /** A node that does not publish its version. */
-    public RosterSelf(NodeId node, long incarnation, PeerAddress address, Map<String, String> metadata) {
-        this(node, incarnation, address, metadata, null);
-    }
 }

@@ -11,12 +11,7 @@ sealed interface ReminderCommand extends Command {
     String topic();
 
     /** This node has a handler for the topic, with a timeout for reminders without their own; 0 for none. */
-    record Handle(String topic, long timeoutMillis) implements ReminderCommand {
-
-        Handle(String topic) {
-            this(topic, 0);
-        }
-    }
+    record Handle(String topic, long timeoutMillis) implements ReminderCommand {}
 
     /** Has the handler of a reminder interrupted, on whichever node it is at work. */
     record Interrupt(String topic, String name) implements ReminderCommand {}

@@ -11,12 +11,7 @@ sealed interface ScheduleCommand extends Command {
 
     /** This node has a job, with options that other nodes need not share; 0 for none. */
     record Declare(String job, Declaration declaration, long timeoutMillis, long initialDelayMillis)
-            implements ScheduleCommand {
-
-        Declare(String job, Declaration declaration) {
-            this(job, declaration, 0, 0);
-        }
-    }
+            implements ScheduleCommand {}
 
     /** A job is turned off on this node, or no longer is. */
     record TurnOff(String job, boolean off) implements ScheduleCommand {}

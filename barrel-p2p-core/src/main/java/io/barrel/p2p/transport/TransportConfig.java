@@ -56,33 +56,6 @@ public record TransportConfig(
         }
     }
 
-    /** A transport that dials all nodes themselves, and treats an unexpected error as the JVM treats an uncaught exception. */
-    public TransportConfig(
-            String bindAddress,
-            int port,
-            PrivateKey privateKey,
-            X509Certificate certificate,
-            LinkConfig link,
-            Duration handshakeTimeout,
-            int maxPendingHandshakes,
-            int retryAbove) {
-        this(
-                bindAddress,
-                port,
-                privateKey,
-                certificate,
-                link,
-                handshakeTimeout,
-                maxPendingHandshakes,
-                retryAbove,
-                PathConfig.DEFAULT,
-                null,
-                error -> {
-                    Thread self = Thread.currentThread();
-                    self.getThreadGroup().uncaughtException(self, error);
-                });
-    }
-
     /** The text of the record, without the key. */
     @Override
     public String toString() {

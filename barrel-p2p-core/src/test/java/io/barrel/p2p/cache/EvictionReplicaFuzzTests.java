@@ -75,7 +75,7 @@ class EvictionReplicaFuzzTests {
             case 0, 1 -> {
                 Eviction eviction = eviction(random);
                 untold.add(eviction.subject());
-                yield new PartInput.Told(new EvictionCommand.Evict(eviction));
+                yield new PartInput.Told(new EvictionCommand.Evict(List.of(eviction), false));
             }
             case 2 -> new PartInput.Told(new EvictionCommand.Watch());
             case 3 -> {

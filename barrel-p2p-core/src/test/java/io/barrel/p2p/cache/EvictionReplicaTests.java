@@ -53,7 +53,8 @@ class EvictionReplicaTests {
     }
 
     private List<PartOutput> evict(String key) {
-        return handle(new PartInput.Told(new EvictionCommand.Evict(new Eviction("c", KeyHash.of(key)))));
+        return handle(
+                new PartInput.Told(new EvictionCommand.Evict(List.of(new Eviction("c", KeyHash.of(key))), false)));
     }
 
     private List<PartOutput> pass(Duration time) {

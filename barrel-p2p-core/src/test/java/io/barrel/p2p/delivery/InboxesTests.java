@@ -36,7 +36,7 @@ class InboxesTests implements ExchangePorts {
 
     private final ManualLoop loop = new ManualLoop();
     private final HeldExecutor thread = new HeldExecutor();
-    private final Memory memory = Memory.ample();
+    private final Memory memory = new Memory(Long.MAX_VALUE);
     private final Handlers handlers = new Handlers();
     private final Exchange exchange = new Exchange(MessagingConfig.DEFAULT, this, this::act);
     private final ApplicationMessages messages = new ApplicationMessages(

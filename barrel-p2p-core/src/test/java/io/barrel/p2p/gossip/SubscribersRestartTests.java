@@ -14,7 +14,7 @@ class SubscribersRestartTests {
     private final ManualTasks next = new ManualTasks();
     private final RecordingListener recorder = new RecordingListener();
     private final Subscribers subscribers =
-            new Subscribers(GossipConfig.DEFAULT, lost, () -> 0, Memory.ample().heard());
+            new Subscribers(GossipConfig.DEFAULT, lost, () -> 0, new Memory(Long.MAX_VALUE).heard());
 
     private void deliver(long id, String payload) {
         subscribers.deliver(GossipMachine.id(id), new Broadcast("t", GossipMachine.SELF, GossipMachine.bytes(payload)));

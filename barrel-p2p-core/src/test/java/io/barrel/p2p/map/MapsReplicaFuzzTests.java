@@ -82,7 +82,7 @@ class MapsReplicaFuzzTests {
         ByteString key = key(random);
         ByteString value = ByteString.copyFromUtf8("v" + random.nextInt(3));
         MapChange change = switch (random.nextInt(6)) {
-            case 0 -> new MapChange.Remove(map, key);
+            case 0 -> new MapChange.Remove(map, key, List.of());
             case 1 -> new MapChange.Clear(map);
             default ->
                 new MapChange.Put(

@@ -178,7 +178,7 @@ class MapsReplicaTests {
         other.hear(one);
         assertThat(other.get("beta")).isEqualTo("on");
         assertThat(other.told()).containsExactly("beta");
-        other.tell(new MapChange.Remove(MAP, bytes("beta")));
+        other.tell(new MapChange.Remove(MAP, bytes("beta"), List.of()));
         one.hear(other);
         assertThat(one.get("beta")).isNull();
         assertThat(one.told()).containsExactly("beta");

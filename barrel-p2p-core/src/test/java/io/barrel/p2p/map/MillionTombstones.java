@@ -12,6 +12,7 @@ import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,10 @@ class MillionTombstones {
         long before = heap();
 
         for (int i = 0; i < SyncPorts.MAX_TOMBSTONES; i++) {
-            maps.handle(new PartInput.Told(new MapChange.Remove("sessions", ByteString.copyFromUtf8("key-" + i))), i);
+            maps.handle(
+                    new PartInput.Told(
+                            new MapChange.Remove("sessions", ByteString.copyFromUtf8("key-" + i), List.of())),
+                    i);
         }
 
         long each = (heap() - before) / SyncPorts.MAX_TOMBSTONES;

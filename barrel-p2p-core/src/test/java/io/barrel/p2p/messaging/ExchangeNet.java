@@ -268,7 +268,7 @@ final class ExchangeNet {
     }
 
     Node add(String name, MessagingConfig config) {
-        return add(name, config, Memory.ample());
+        return add(name, config, new Memory(Long.MAX_VALUE));
     }
 
     Node add(String name, MessagingConfig config, Memory memory) {

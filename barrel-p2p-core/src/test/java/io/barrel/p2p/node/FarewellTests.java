@@ -40,7 +40,7 @@ class FarewellTests {
     private void start(int neighbours, String... members) {
         List<RosterSelf> selves = Stream.of(members)
                 .map(name -> new RosterSelf(
-                        peer(name).node(), INCARNATION, peer(name).address(), Map.of()))
+                        peer(name).node(), INCARNATION, peer(name).address(), Map.of(), null))
                 .toList();
         machine.roster().install(RosterReplica.entries(selves, WALL));
         handle(new NodeInput.OfMembership(new MembershipInput.Start()));

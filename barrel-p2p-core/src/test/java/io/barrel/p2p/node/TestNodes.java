@@ -2,6 +2,7 @@ package io.barrel.p2p.node;
 
 import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.membership.HyParViewConfig;
+import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.replica.PartConfig;
@@ -85,7 +86,8 @@ final class TestNodes {
                 ADDRESS::equals,
                 wall,
                 random,
-                random);
+                random,
+                new Memory(Long.MAX_VALUE));
         return new NodeMachine(settings(incarnation), ports, outputs);
     }
 

@@ -12,7 +12,7 @@ public final class LoneNode {
         return new SyncPorts(
                 of.self(),
                 of.wallMillis(),
-                Memory.ample().data(),
+                new Memory(Long.MAX_VALUE).data(),
                 SyncPorts.MAX_TOMBSTONES,
                 20_000,
                 () -> false,

@@ -26,7 +26,7 @@ class ProbingTests {
     private final ArrayList<RosterOutput> outputs = new ArrayList<>();
     private final Set<NodeId> linked = new HashSet<>();
     private final RosterReplica roster = new RosterReplica(
-            new RosterSelf(node("self"), INCARNATION, RosterNet.address("self"), Map.of()),
+            new RosterSelf(node("self"), INCARNATION, RosterNet.address("self"), Map.of(), null),
             RosterConfig.DEFAULT,
             RosterNet.REPLICA,
             RosterNet.KEEP_ALIVE,

@@ -155,7 +155,8 @@ class RosterLifeTests extends LoneRoster {
     @Test
     void whatOthersHoldAlreadyIsNotSaidAtTheStart() {
         Node late = net.add("late");
-        RosterSelf said = new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"));
+        RosterSelf said =
+                new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"), null);
         late.roster.install(RosterReplica.entries(List.of(said), EPOCH + net.now));
         late.handle(new RosterInput.Start());
         late.handle(new RosterInput.NeighborUp(NEIGHBOUR));

@@ -80,7 +80,7 @@ final class RosterNet {
             this.id = node(name);
             this.incarnation = incarnation;
             this.roster = new RosterReplica(
-                    new RosterSelf(id, incarnation, address(name), Map.of("name", name)),
+                    new RosterSelf(id, incarnation, address(name), Map.of("name", name), null),
                     config,
                     REPLICA,
                     KEEP_ALIVE,

@@ -89,7 +89,7 @@ class ReminderKeeperFuzzTests {
         String key = topic + "/" + name;
         NodeId peer = NODES.get(1 + random.nextInt(2));
         return switch (random.nextInt(16)) {
-            case 0 -> new PartInput.Told(new ReminderCommand.Handle(topic));
+            case 0 -> new PartInput.Told(new ReminderCommand.Handle(topic, 0));
             case 1 -> {
                 if (random.nextInt(4) != 0) {
                     yield lost(topic, name);

@@ -87,7 +87,7 @@ class ReminderKeeperTests {
 
     /** Handles a topic alone. */
     private void have(String topic) {
-        tell(new ReminderCommand.Handle(topic));
+        tell(new ReminderCommand.Handle(topic, 0));
         for (int seat = 0; seat < ReminderTopic.SEATS; seat++) {
             handle(new PartInput.Notified(new SeatNotice.Granted("reminder:" + topic, seat, new Fence(1, SELF))));
         }
@@ -165,7 +165,7 @@ class ReminderKeeperTests {
     @Test
     void whoRetiresTakesNoOtherTopic() {
         handle(new PartInput.Told(new ScheduleCommand.Retire()));
-        tell(new ReminderCommand.Handle("t"));
+        tell(new ReminderCommand.Handle("t", 0));
         assertThat(outputs).noneMatch(PartOutput.Order.class::isInstance);
     }
 

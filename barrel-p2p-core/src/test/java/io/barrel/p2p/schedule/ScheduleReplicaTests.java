@@ -108,7 +108,7 @@ class ScheduleReplicaTests {
     }
 
     private void have(String job) {
-        handle(new PartInput.Told(new ScheduleCommand.Declare(job, DECLARATION)));
+        handle(new PartInput.Told(new ScheduleCommand.Declare(job, DECLARATION, 0, 0)));
         handle(new PartInput.Notified(new SeatNotice.Granted("job:" + job, 0, new Fence(1, SELF))));
     }
 

@@ -50,12 +50,12 @@ final class CacheWatch implements SimProtocols.Listener {
         KeyHash hash = KeyHash.of(key);
         database.merge(hash, 1, Integer::sum);
         cache(node).remove(hash);
-        tell(node, new EvictionCommand.Evict(new Eviction(CACHE, hash)));
+        tell(node, new EvictionCommand.Evict(List.of(new Eviction(CACHE, hash)), false));
     }
 
     void evictAll(int node) {
         cache(node).clear();
-        tell(node, new EvictionCommand.Evict(Eviction.ofAll(CACHE)));
+        tell(node, new EvictionCommand.Evict(List.of(Eviction.ofAll(CACHE)), false));
     }
 
     /** How many keys a node has. */

@@ -341,7 +341,7 @@ public final class SimCluster {
 
     /** The sizes of the passive views of these nodes. */
     public IntSummaryStatistics passiveSizes() {
-        return check().sizes(HyParView::passiveCount);
+        return check().sizes(machine -> machine.views().passive().size());
     }
 
     /** The views of a node that is up. */

@@ -4,6 +4,7 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.Proximity;
+import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.node.NodePorts;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -49,7 +50,8 @@ final class SimMachines {
                 address -> !address.equals(SimMessages.UNHANDLED),
                 () -> network.wall(node),
                 node.random(),
-                node.second());
+                node.second(),
+                new Memory(Long.MAX_VALUE));
         NodeMachine machine =
                 new NodeMachine(whole.of(node.peer(), stamp, config), ports, output -> outputs.carryOut(node, output));
         if (whole.acquainted()) {

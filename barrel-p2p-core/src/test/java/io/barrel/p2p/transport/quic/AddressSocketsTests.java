@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.transport.LinkConfig;
+import io.barrel.p2p.transport.PathConfig;
 import io.barrel.p2p.transport.TransportConfig;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -246,6 +247,11 @@ class AddressSocketsTests {
                 LinkConfig.DEFAULT,
                 Duration.ofSeconds(1),
                 1,
-                1));
+                1,
+                PathConfig.DEFAULT,
+                null,
+                error -> {
+                    throw new AssertionError(error);
+                }));
     }
 }

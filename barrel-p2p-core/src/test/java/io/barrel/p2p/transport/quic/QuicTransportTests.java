@@ -10,6 +10,7 @@ import io.barrel.p2p.transport.DialFailure;
 import io.barrel.p2p.transport.Link;
 import io.barrel.p2p.transport.LinkConfig;
 import io.barrel.p2p.transport.LinkEnd;
+import io.barrel.p2p.transport.PathConfig;
 import io.barrel.p2p.transport.TransportConfig;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.Frame;
@@ -269,7 +270,12 @@ class QuicTransportTests {
                     LinkConfig.DEFAULT,
                     Duration.ofSeconds(1),
                     8,
-                    8);
+                    8,
+                    PathConfig.DEFAULT,
+                    null,
+                    error -> {
+                        throw new AssertionError(error);
+                    });
             int sockets = Descriptors.udpSockets();
             assertThatThrownBy(() -> QuicTransport.bind(config)).isInstanceOfSatisfying(NodeStartException.class, e -> {
                 assertThat(e.kind()).isEqualTo(NodeStartException.Kind.BIND_FAILED);

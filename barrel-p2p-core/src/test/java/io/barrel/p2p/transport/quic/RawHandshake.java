@@ -60,7 +60,9 @@ final class RawHandshake {
                         null,
                         0,
                         Tls.localCertificate(channel.sslEngine()),
-                        Tls.peerCertificate(channel.sslEngine())),
+                        Tls.peerCertificate(channel.sslEngine()),
+                        null,
+                        List.of()),
                 output -> perform(channel, output));
         machine = started;
         started.start(clock.getAsLong());
