@@ -1,5 +1,6 @@
 package io.barrel.p2p.flag;
 
+import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartPort;
@@ -12,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The flags of a node that may be started and stopped. Any thread. */
-public final class FlagsClient implements Flags {
+public final class FlagsClient implements Flags, Capability {
 
     private final Supplier<? extends Optional<? extends PartPort>> running;
     private final NotRunning notRunning;
@@ -56,7 +57,7 @@ public final class FlagsClient implements Flags {
                 .orElse(List.of());
     }
 
-    /** Binds their meter. */
+    @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("barrel.p2p.flags", () -> raised().size())
                 .description("Flags that are up")
