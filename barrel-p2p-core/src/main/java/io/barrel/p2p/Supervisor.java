@@ -27,6 +27,10 @@ import org.slf4j.LoggerFactory;
 final class Supervisor implements Consumer<Throwable> {
 
     private static final Logger log = LoggerFactory.getLogger(Supervisor.class);
+
+    // The documented name of the logger.
+    private static final Logger outOfMemory = LoggerFactory.getLogger("io.barrel.p2p.OutOfMemoryRestart");
+
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
 
     @SuppressWarnings("UnusedVariable") // loads them
@@ -34,7 +38,6 @@ final class Supervisor implements Consumer<Throwable> {
 
     private final NodeLifecycle node;
     private final RestartLimit limit;
-    private final OutOfMemoryRestart outOfMemory = new OutOfMemoryRestart();
     private final Thread thread = new Thread(this::run, "barrel-p2p-restart");
 
     private volatile @Nullable Throwable cause;
@@ -112,7 +115,10 @@ final class Supervisor implements Consumer<Throwable> {
             cause = e;
             permanent = true;
             if (failure instanceof OutOfMemoryError) {
-                outOfMemory.failed(e);
+                outOfMemory
+                        .atError()
+                        .setCause(e)
+                        .log("The node ran out of memory, and could not start again: it has stopped");
             } else {
                 logEnd(e);
             }
@@ -130,7 +136,7 @@ final class Supervisor implements Consumer<Throwable> {
                     .setCause(failure)
                     .log("The node has failed, and stays stopped: {}", failure().orElseThrow());
         } else if (failure instanceof OutOfMemoryError) {
-            outOfMemory.begins(failure);
+            outOfMemory.atError().setCause(failure).log("The node ran out of memory, and starts again");
         } else {
             log.atError().setCause(failure).log("The node has failed, and restarts");
         }

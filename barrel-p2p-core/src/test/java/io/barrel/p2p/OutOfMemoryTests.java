@@ -59,7 +59,7 @@ class OutOfMemoryTests extends LocalNodesTest {
         Clock usual = runtime.clock;
         runtime.clock = new NoTimeForTheRestart();
         try (BarrelP2p exhausted = BarrelP2p.create(config(List.of()), runtime);
-                LogCapture log = new LogCapture(OutOfMemoryRestart.class)) {
+                LogCapture log = new LogCapture("io.barrel.p2p.OutOfMemoryRestart")) {
             runtime.clock = usual;
             exhausted.evictions().listen("prices", new NoCache());
             exhausted.start();
