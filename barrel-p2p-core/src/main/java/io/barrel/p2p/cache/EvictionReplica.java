@@ -3,6 +3,7 @@ package io.barrel.p2p.cache;
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.PartInput;
@@ -18,9 +19,7 @@ import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -49,12 +48,6 @@ public final class EvictionReplica implements ReplicatedPart {
      */
     static final int MOST = 100_000;
 
-    /** Evictions within this time after a broadcast are sent together. */
-    static final long TOGETHER_MILLIS = 20;
-
-    /** The most entries in one broadcast: about 100 KB if all names have the maximum length. */
-    private static final int MOST_TOGETHER = 200;
-
     private static final long LOOK_MILLIS = 30_000;
 
     /** Stands for all keys, where the entry without a key is one for nodes of e3651f1 only. */
@@ -70,13 +63,12 @@ public final class EvictionReplica implements ReplicatedPart {
     private final Replica replica;
     private final int most;
     private final Reunions reunions = new Reunions(APART_MILLIS);
-    private final Map<ByteString, ReplicaEntry> written = new LinkedHashMap<>();
+    private final BroadcastCoalescer broadcasts;
     private final List<Eviction> heard = new ArrayList<>();
     private long incarnation;
     private long now;
     private long wall;
     private long cleanSince;
-    private long broadcastFrom;
     private long passedOnUntil = Long.MIN_VALUE;
     private long wakeAt = Long.MAX_VALUE;
     private boolean begun;
@@ -95,6 +87,7 @@ public final class EvictionReplica implements ReplicatedPart {
         this.ports = ports;
         this.outputs = outputs;
         this.most = most;
+        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.EVICTIONS, outputs);
         this.incarnation = ports.incarnation();
         this.policy = new EvictionPolicy(ports.clock(), ports.wallMillis());
         this.replica = new Replica(config, policy, ports.random(), this::carryOut);
@@ -152,18 +145,18 @@ public final class EvictionReplica implements ReplicatedPart {
             wakeAt = Long.MAX_VALUE;
         } else if (input instanceof PartInput.Leaving) {
             left = true;
-            broadcastFrom = now;
+            broadcasts.resetThrottle();
         } else if (input instanceof PartInput.KeepTombstones || input instanceof PartInput.Notified) {
             // Evictions are forgotten after a fixed time, and depend on no other part.
         } else {
             throw new UnhandledCaseException(input);
         }
-        broadcast();
+        long nextFlush = broadcasts.flushThrottled(now);
         if (!heard.isEmpty()) {
             outputs.accept(new PartOutput.Notify(new EvictionNotice.Heard(List.copyOf(heard))));
             heard.clear();
         }
-        wake();
+        wake(nextFlush);
     }
 
     /** Looks at both clocks: the monotonic one may stand still with its machine. */
@@ -237,7 +230,7 @@ public final class EvictionReplica implements ReplicatedPart {
                         value)
                 .encode();
         replica.handle(new ReplicaInput.Put(entry), now);
-        written.put(entry.key(), entry);
+        broadcasts.add(entry);
     }
 
     private @Nullable ReplicaEntry held(Eviction eviction) {
@@ -294,24 +287,8 @@ public final class EvictionReplica implements ReplicatedPart {
         }
     }
 
-    private void broadcast() {
-        if (written.isEmpty() || (now < broadcastFrom && written.size() < MOST_TOGETHER)) {
-            return;
-        }
-        List<ReplicaEntry> entries = List.copyOf(written.values());
-        for (int from = 0; from < entries.size(); from += MOST_TOGETHER) {
-            outputs.accept(
-                    new ReplicaOutput.Broadcast(entries.subList(from, Math.min(entries.size(), from + MOST_TOGETHER))));
-        }
-        written.clear();
-        broadcastFrom = now + TOGETHER_MILLIS;
-    }
-
-    private void wake() {
-        long next = watching ? now + LOOK_MILLIS : Long.MAX_VALUE;
-        if (!written.isEmpty()) {
-            next = Math.min(next, broadcastFrom);
-        }
+    private void wake(long nextFlush) {
+        long next = Math.min(nextFlush, watching ? now + LOOK_MILLIS : Long.MAX_VALUE);
         if (next < wakeAt) {
             wakeAt = next;
             outputs.accept(new PartOutput.Wake(Math.max(0, next - now)));

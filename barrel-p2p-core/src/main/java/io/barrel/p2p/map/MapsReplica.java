@@ -4,6 +4,7 @@ import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.ImportCommand;
@@ -51,7 +52,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
     private final PartPorts ports;
     private final long activeMillis;
     private final Consumer<PartOutput> outputs;
-    private final Bundle bundle;
+    private final BroadcastCoalescer broadcasts;
     private final Lives lives;
     private final MapRules rules;
     private final MapsView view;
@@ -62,28 +63,28 @@ public final class MapsReplica extends LwwPart implements DurablePart {
 
     /** Creates it without entries. */
     public MapsReplica(ReplicaConfig config, PartPorts ports, SyncPorts sync, Consumer<PartOutput> outputs) {
-        this(config, ports, sync, outputs, Parts.of(config, ports, outputs));
+        this(config, ports, sync, outputs, Parts.of(config, ports));
     }
 
     /** What both this class and its superclass need. */
-    private record Parts(Bundle bundle, Lives lives, MapsView view, MapRules rules) {
+    private record Parts(Lives lives, MapsView view, MapRules rules) {
 
-        static Parts of(ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs) {
+        static Parts of(ReplicaConfig config, PartPorts ports) {
             Lives lives = new Lives(ports);
             MapsView view = new MapsView();
             MapRules rules = new MapRules(lives, ports.wallMillis(), view, ReplicaPolicy.activeMillis(config));
-            return new Parts(new Bundle(outputs), lives, view, rules);
+            return new Parts(lives, view, rules);
         }
     }
 
     private MapsReplica(
             ReplicaConfig config, PartPorts ports, SyncPorts sync, Consumer<PartOutput> outputs, Parts parts) {
-        super(NAME, config, ports, sync, parts.rules(), parts.bundle());
+        super(NAME, config, ports, sync, parts.rules(), outputs);
         this.ports = ports;
         this.activeMillis = ReplicaPolicy.activeMillis(config);
         this.view = parts.view();
         this.outputs = outputs;
-        this.bundle = parts.bundle();
+        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, outputs);
         this.lives = parts.lives();
         this.rules = parts.rules();
     }
@@ -138,7 +139,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         map().handle(new ReplicaInput.Delta(copy.from(), List.of(entry)), now);
         ReplicaEntry after = map().replica().get(entry.key());
         if (entry.equals(after) && !entry.equals(before)) {
-            bundle.accept(new ReplicaOutput.Broadcast(List.of(entry)));
+            broadcasts.add(entry);
         }
         return after != null && after.compareTo(entry) >= 0 ? Answer.DONE : Answer.refused("the entry was not taken");
     }
@@ -219,6 +220,11 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         }
         boolean replacedLasting = former.forgottenFrom() - former.expiresAt() >= activeMillis;
         return Math.max(former.forgottenFrom(), expiresAt + (replacedLasting ? activeMillis : 0));
+    }
+
+    @Override
+    protected void broadcast(ReplicaOutput.Broadcast broadcast) {
+        broadcast.entries().forEach(broadcasts::add);
     }
 
     @Override
@@ -308,7 +314,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         } else if (input instanceof PartInput.Reincarnated reincarnated) {
             reincarnated(reincarnated, now);
         } else if (input instanceof PartInput.Leaving) {
-            bundle.flush();
+            broadcasts.flush();
         } else if (input instanceof PartInput.Woken) {
             wakeAt = Long.MAX_VALUE;
         } else if (input instanceof ReplicaInput
@@ -356,7 +362,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
     }
 
     private void wake(long now) {
-        long next = bundle.flush(now);
+        long next = broadcasts.flushThrottled(now);
         long expiry = expiries.next();
         if (expiry != Long.MAX_VALUE) {
             long wait = expiry - ports.wallMillis().getAsLong();

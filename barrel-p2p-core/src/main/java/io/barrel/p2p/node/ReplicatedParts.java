@@ -9,6 +9,7 @@ import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.leader.LeaderEvents;
 import io.barrel.p2p.map.MapsReplica;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.MapPart;
@@ -16,7 +17,6 @@ import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaCodec;
-import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
@@ -69,7 +69,7 @@ final class ReplicatedParts {
     private @Nullable Command unanswered;
 
     /** What parts have written and not broadcast, by their names, while several commands are carried out; else null. */
-    private @Nullable Map<String, List<ReplicaEntry>> written;
+    private @Nullable Map<String, BroadcastCoalescer> written;
 
     /**
      * Creates the parts of a node. A new part is one more line here.
@@ -245,9 +245,13 @@ final class ReplicatedParts {
     }
 
     private void broadcast() {
-        Map<String, List<ReplicaEntry>> entries = written == null ? Map.of() : written;
+        Map<String, BroadcastCoalescer> batches = written == null ? Map.of() : written;
         written = null;
-        entries.forEach((name, of) -> ReplicaOutput.Broadcast.of(of).forEach(broadcast -> carryOut(name, broadcast)));
+        batches.values().forEach(BroadcastCoalescer::flush);
+    }
+
+    private BroadcastCoalescer coalescer(String name) {
+        return new BroadcastCoalescer(BroadcastCoalescer.Policy.COMMANDS, broadcast -> carryOut(name, broadcast));
     }
 
     /** Gives a command of the application or an operator to its part. It is always answered, even if the part fails. */
@@ -322,7 +326,7 @@ final class ReplicatedParts {
 
     private void carryOut(String name, PartOutput output) {
         if (output instanceof ReplicaOutput.Broadcast broadcast && written != null) {
-            written.computeIfAbsent(name, part -> new ArrayList<>()).addAll(broadcast.entries());
+            broadcast.entries().forEach(written.computeIfAbsent(name, this::coalescer)::add);
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
             if (!isOnlyCopy(name)) {
                 publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));

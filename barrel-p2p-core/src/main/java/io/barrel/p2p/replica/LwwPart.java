@@ -70,6 +70,11 @@ public abstract class LwwPart implements ReplicatedPart {
     /** Called after each input, when the map has handled it. Does nothing by default. */
     protected void heard(PartInput input, long now) {}
 
+    /** Broadcasts entries that this node has written. Immediately by default. */
+    protected void broadcast(ReplicaOutput.Broadcast broadcast) {
+        outputs.accept(broadcast);
+    }
+
     /** Sets the value of a key; removes the key if the value is null. */
     protected final Answer write(ByteString key, @Nullable ByteString value, long now) {
         return answer(() -> {
@@ -141,7 +146,9 @@ public abstract class LwwPart implements ReplicatedPart {
     }
 
     private void carryOut(ReplicaOutput output) {
-        if (output instanceof PartOutput of) {
+        if (output instanceof ReplicaOutput.Broadcast broadcast) {
+            broadcast(broadcast);
+        } else if (output instanceof PartOutput of) {
             outputs.accept(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             outputs.accept(new PartOutput.Refused(refused.from(), "an entry of " + name, refused.refusal()));

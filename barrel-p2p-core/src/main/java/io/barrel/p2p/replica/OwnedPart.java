@@ -32,8 +32,8 @@ public abstract class OwnedPart implements ReplicatedPart {
     /** The latest entries of this node, by subject. */
     private final Map<String, OwnedEntry> own = new LinkedHashMap<>();
 
-    /** What was written since the last broadcast, by key. */
-    private final Map<ByteString, ReplicaEntry> written = new LinkedHashMap<>();
+    /** Flushed after each input. */
+    private final BroadcastCoalescer broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.OWNED, this::want);
 
     private long now;
 
@@ -180,19 +180,7 @@ public abstract class OwnedPart implements ReplicatedPart {
             throw new UnhandledCaseException(input);
         }
         heard(input);
-        broadcast();
-    }
-
-    /** Sends all entries that were written while one input was handled, in as few broadcasts as their size permits. */
-    private void broadcast() {
-        ReplicaOutput.Broadcast.of(written.values()).forEach(outputs);
-        written.clear();
-    }
-
-    /** Of several entries with one key only the last is sent, after all that were written before it. */
-    private void broadcastLater(ReplicaEntry entry) {
-        written.remove(entry.key());
-        written.put(entry.key(), entry);
+        broadcasts.flush();
     }
 
     private void sayAgain(OwnedEntry entry) {
@@ -223,7 +211,7 @@ public abstract class OwnedPart implements ReplicatedPart {
         if (output instanceof ReplicaOutput.Changed changed) {
             replaced(changed.before(), changed.after());
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
-            broadcast.entries().forEach(this::broadcastLater);
+            broadcast.entries().forEach(broadcasts::add);
         } else if (output instanceof PartOutput of) {
             outputs.accept(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {

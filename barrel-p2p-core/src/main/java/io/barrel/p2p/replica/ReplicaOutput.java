@@ -2,8 +2,6 @@ package io.barrel.p2p.replica;
 
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,31 +17,7 @@ public sealed interface ReplicaOutput
                 SyncOutput {
 
     /** Broadcast entries that were written on this node. */
-    record Broadcast(List<ReplicaEntry> entries) implements ReplicaOutput, PartOutput {
-
-        /** Bytes of entries that are broadcast together; one alone may have more. */
-        private static final int MAX_BYTES = 128 << 10;
-
-        /** As few broadcasts of entries as their size permits. */
-        public static List<Broadcast> of(Collection<ReplicaEntry> entries) {
-            List<Broadcast> broadcasts = new ArrayList<>();
-            List<ReplicaEntry> together = new ArrayList<>();
-            int bytes = 0;
-            for (ReplicaEntry entry : entries) {
-                if (bytes + entry.bytes() > MAX_BYTES && !together.isEmpty()) {
-                    broadcasts.add(new Broadcast(List.copyOf(together)));
-                    together.clear();
-                    bytes = 0;
-                }
-                together.add(entry);
-                bytes += entry.bytes();
-            }
-            if (!together.isEmpty()) {
-                broadcasts.add(new Broadcast(List.copyOf(together)));
-            }
-            return broadcasts;
-        }
-    }
+    record Broadcast(List<ReplicaEntry> entries) implements ReplicaOutput, PartOutput {}
 
     /** Send a message over the link to a peer, with what is to be told of this copy; dropped if there is none. */
     record SendTo(

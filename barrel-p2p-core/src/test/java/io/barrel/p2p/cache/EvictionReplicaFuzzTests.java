@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.PartInput;
@@ -63,7 +64,7 @@ class EvictionReplicaFuzzTests {
             replica.handle(input(random, hostile), now);
             check();
         }
-        now += EvictionReplica.TOGETHER_MILLIS;
+        now += BroadcastCoalescer.INTERVAL_MILLIS;
         replica.handle(new PartInput.Woken(), now);
         check();
         assertThat(untold).isEmpty();

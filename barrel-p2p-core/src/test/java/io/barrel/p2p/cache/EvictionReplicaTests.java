@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
@@ -74,7 +75,7 @@ class EvictionReplicaTests {
     void firstEvictionGoesOutAtOnceAndThoseThatFollowTogether() {
         assertThat(broadcasts(evict("a"))).containsExactly(1);
         assertThat(broadcasts(evict("b"))).isEmpty();
-        assertThat(outputs).contains(new PartOutput.Wake(EvictionReplica.TOGETHER_MILLIS));
+        assertThat(outputs).contains(new PartOutput.Wake(BroadcastCoalescer.INTERVAL_MILLIS));
         assertThat(broadcasts(evict("c"))).isEmpty();
         assertThat(broadcasts(evict("c"))).isEmpty();
         assertThat(broadcasts(pass(Duration.ofMillis(20)))).containsExactly(2);

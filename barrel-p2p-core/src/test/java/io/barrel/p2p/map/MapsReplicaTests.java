@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
@@ -190,7 +191,7 @@ class MapsReplicaTests {
             one.put("beta", "v" + i);
         }
         assertThat(one.broadcasts).isEqualTo(1);
-        pass(Duration.ofMillis(Bundle.PAUSE_MILLIS));
+        pass(Duration.ofMillis(BroadcastCoalescer.INTERVAL_MILLIS));
         assertThat(one.broadcasts).isEqualTo(2);
         other.hear(one);
         assertThat(other.get("beta")).isEqualTo("v99");
