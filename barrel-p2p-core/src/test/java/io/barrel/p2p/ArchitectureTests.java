@@ -48,7 +48,7 @@ class ArchitectureTests {
     private static final List<List<String>> FLOORS = List.of(
             List.of("text", "concurrent"),
             List.of("error", "wire"),
-            List.of("clock", "event", "path", "memory"),
+            List.of("clock", "event", "path", "memory", "machine"),
             List.of("disk"),
             List.of("security"),
             List.of("membership", "gossip", "relay", "replica", "messaging"),

@@ -9,7 +9,6 @@ import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.replica.ReplicaCodec;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.roster.MemberStatus;
@@ -125,7 +124,7 @@ class LyingMemberTests {
 
     private void broadcast(int id, String topic, ByteBuffer payload) {
         GossipMessage.Push push = new GossipMessage.Push(new MessageId(id, id), topic, LIAR, 0, payload);
-        lies.say(victim.name, NodeFrames.encode(new NodeMessage.OfGossip(new GossipFrame(0, push))));
+        lies.say(victim.name, NodeFrames.encode(new GossipFrame(0, push)));
     }
 
     private double count(String meter, String... tags) {

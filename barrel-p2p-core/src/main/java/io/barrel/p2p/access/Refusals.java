@@ -2,7 +2,6 @@ package io.barrel.p2p.access;
 
 import io.barrel.p2p.metrics.NodeStatistics;
 import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaMessage.Declined;
@@ -137,10 +136,7 @@ public final class Refusals {
                 && isNews(sent, new News(refused.from(), word), now)) {
             String what = refused.what();
             String fitting = what.substring(0, Math.min(what.length(), Declined.MAX_TEXT));
-            send.accept(
-                    refused.from(),
-                    NodeFrames.encode(
-                            new NodeMessage.OfReplica(new ReplicaFrame(REPLICA, new Declined(0, fitting, word)))));
+            send.accept(refused.from(), NodeFrames.encode(new ReplicaFrame(REPLICA, new Declined(0, fitting, word))));
         }
     }
 

@@ -2,6 +2,7 @@ package io.barrel.p2p.cache;
 
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.Command;
@@ -12,8 +13,10 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.Replica;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.shaded.protobuf.ByteString;
@@ -21,7 +24,6 @@ import io.barrel.p2p.wire.MalformedInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +60,7 @@ public final class EvictionReplica implements ReplicatedPart {
 
     private final PartPorts ports;
     private final Scope scope;
-    private final Consumer<PartOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
     private final EvictionPolicy policy;
     private final Replica replica;
     private final int most;
@@ -77,20 +79,29 @@ public final class EvictionReplica implements ReplicatedPart {
     private boolean left;
 
     /** Creates it without evictions. */
-    public EvictionReplica(ReplicaConfig config, Scope scope, PartPorts ports, Consumer<PartOutput> outputs) {
-        this(config, scope, ports, outputs, MOST);
+    public EvictionReplica(
+            ReplicaConfig config,
+            Scope scope,
+            PartPorts ports,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        this(config, scope, ports, effects, MOST);
     }
 
     /** With fewer entries, for tests. */
-    EvictionReplica(ReplicaConfig config, Scope scope, PartPorts ports, Consumer<PartOutput> outputs, int most) {
+    EvictionReplica(
+            ReplicaConfig config,
+            Scope scope,
+            PartPorts ports,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects,
+            int most) {
         this.scope = scope;
         this.ports = ports;
-        this.outputs = outputs;
+        this.effects = effects;
         this.most = most;
-        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.EVICTIONS, outputs);
+        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.EVICTIONS, effects::emit);
         this.incarnation = ports.incarnation();
         this.policy = new EvictionPolicy(ports.clock(), ports.wallMillis());
-        this.replica = new Replica(config, policy, ports.random(), this::carryOut);
+        this.replica = new Replica(config, policy, ports.random(), effects.nested(this::carryOut));
     }
 
     @Override
@@ -131,7 +142,7 @@ public final class EvictionReplica implements ReplicatedPart {
             replica.handle(of, now);
             compares = false;
         } else if (input instanceof PartInput.Told told) {
-            outputs.accept(new PartOutput.Answered(told.command(), tell(told.command())));
+            effects.emit(new PartOutput.Answered(told.command(), tell(told.command())));
         } else if (input instanceof PartInput.MemberChanged member) {
             if (reunions.changed(member.node(), ports.roster().apply(member.node()), cleanSince, now, wall)) {
                 missed(CachesEmptied.APART);
@@ -153,7 +164,7 @@ public final class EvictionReplica implements ReplicatedPart {
         }
         long nextFlush = broadcasts.flushThrottled(now);
         if (!heard.isEmpty()) {
-            outputs.accept(new PartOutput.Notify(new EvictionNotice.Heard(List.copyOf(heard))));
+            effects.emit(new PartOutput.Notify(new EvictionNotice.Heard(List.copyOf(heard))));
             heard.clear();
         }
         wake(nextFlush);
@@ -176,8 +187,8 @@ public final class EvictionReplica implements ReplicatedPart {
     private void missed(String cause) {
         cleanSince = now;
         if (watching) {
-            outputs.accept(new PartOutput.Notify(new EvictionNotice.Missed()));
-            outputs.accept(new PartOutput.Emit(new CachesEmptied(cause)));
+            effects.emit(new PartOutput.Notify(new EvictionNotice.Missed()));
+            effects.emit(new PartOutput.Emit(new CachesEmptied(cause)));
         }
     }
 
@@ -279,9 +290,9 @@ public final class EvictionReplica implements ReplicatedPart {
         } else if (output instanceof ReplicaOutput.Broadcast) {
             // It is sent together with others: see write.
         } else if (output instanceof PartOutput of) {
-            outputs.accept(of);
+            effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            outputs.accept(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -291,7 +302,7 @@ public final class EvictionReplica implements ReplicatedPart {
         long next = Math.min(nextFlush, watching ? now + LOOK_MILLIS : Long.MAX_VALUE);
         if (next < wakeAt) {
             wakeAt = next;
-            outputs.accept(new PartOutput.Wake(Math.max(0, next - now)));
+            effects.emit(new PartOutput.Wake(Math.max(0, next - now)));
         }
     }
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.claim;
 
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.ContactsResult;
@@ -11,7 +12,9 @@ import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.SyncInput;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.shaded.protobuf.ByteString;
@@ -24,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +66,8 @@ public final class ClaimReplica extends OwnedPart {
             ReplicaConfig replica,
             PartPorts ports,
             HolderEvents events,
-            Consumer<PartOutput> outputs) {
-        super(NAME, replica, ports, outputs);
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        super(NAME, replica, ports, effects);
         this.arrival = new Arrival(config.arrivalTimeout().toMillis());
         this.events = events;
         this.scopes = scopes;

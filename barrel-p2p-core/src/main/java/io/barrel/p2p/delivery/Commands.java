@@ -5,9 +5,9 @@ import io.barrel.p2p.loop.Request;
 import io.barrel.p2p.loop.Requests;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayDeque;
@@ -135,7 +135,7 @@ public final class Commands {
     }
 
     /** A part has answered a command. */
-    public void answered(NodeOutput.Answered answered) {
+    public void answered(PartOutput.Answered answered) {
         Request<Answer> request = waiting.remove(answered.command());
         if (request != null) {
             request.complete(answered.answer());

@@ -1,9 +1,10 @@
 package io.barrel.p2p.engine;
 
 import io.barrel.p2p.delivery.ApplicationStreams;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.metrics.NodeStatistics;
 import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.Link;
 import io.barrel.p2p.transport.LinkTable;
@@ -24,14 +25,14 @@ final class FrameSorter {
 
     private final LinkTable links;
     private final NodeStatistics statistics;
-    private final BiConsumer<Link, NodeMessage> machine;
+    private final BiConsumer<Link, ProtocolMessage> machine;
     private final ApplicationStreams streams;
     private boolean malformed;
 
     FrameSorter(
             LinkTable links,
             NodeStatistics statistics,
-            BiConsumer<Link, NodeMessage> machine,
+            BiConsumer<Link, ProtocolMessage> machine,
             ApplicationStreams streams) {
         this.links = links;
         this.statistics = statistics;
@@ -66,20 +67,20 @@ final class FrameSorter {
         if (frame.protocol() == Protocols.STREAM) {
             return streams.received(link.peer(), frame.payload()) ? 1 : 0;
         }
-        Optional<NodeMessage> message = decode(link, frame);
+        Optional<? extends ProtocolMessage> message = decode(link, frame);
         if (message.isEmpty()) {
             return 0;
         }
         statistics.countReceived(message.get());
         machine.accept(link, message.get());
-        return message.get() instanceof NodeMessage.OfExchange of ? of.frame().messages() : 1;
+        return message.get() instanceof MessageFrame of ? of.messages() : 1;
     }
 
     /**
      * If there is no memory for a message, the link ends, and nothing that follows on it is taken. On the next link the peer sends again all that has
      * not arrived.
      */
-    private static Optional<NodeMessage> decode(Link link, Frame frame) {
+    private static Optional<? extends ProtocolMessage> decode(Link link, Frame frame) {
         try {
             return NodeFrames.decode(frame);
         } catch (OutOfMemoryError e) {

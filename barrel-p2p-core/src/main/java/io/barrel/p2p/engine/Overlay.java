@@ -10,32 +10,45 @@ import io.barrel.p2p.delivery.ApplicationMessages;
 import io.barrel.p2p.delivery.ApplicationStreams;
 import io.barrel.p2p.delivery.Commands;
 import io.barrel.p2p.delivery.MessagingParts;
+import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.gossip.GossipOutput;
 import io.barrel.p2p.links.ChannelGc;
 import io.barrel.p2p.links.LinkRenewal;
 import io.barrel.p2p.links.LinkView;
 import io.barrel.p2p.links.Probes;
+import io.barrel.p2p.links.RelayedLinks;
 import io.barrel.p2p.links.WatchedLinks;
 import io.barrel.p2p.loop.NodeTimers;
 import io.barrel.p2p.loop.Request;
 import io.barrel.p2p.loop.Requests;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipInput.Loss;
 import io.barrel.p2p.membership.MembershipMessage;
+import io.barrel.p2p.membership.MembershipOutput;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.ExchangeInput;
+import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.Handlers;
+import io.barrel.p2p.node.NodeFrames;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.node.NodePorts;
-import io.barrel.p2p.node.NodeTimer;
+import io.barrel.p2p.relay.RelayOutput;
 import io.barrel.p2p.replica.ContactsResult;
+import io.barrel.p2p.replica.PartOutput;
+import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.replica.SyncOutput;
 import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.roster.RosterOutput;
 import io.barrel.p2p.store.StoreWriter;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.DialFailure;
@@ -54,9 +67,14 @@ import io.barrel.p2p.wire.Session;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Passes events of the transport to the machines and the link table of a node, and carries out what they ask for. On the loop. */
-final class Overlay implements TransportListener, LinkTable.Owner {
+final class Overlay
+        implements Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput>, TransportListener, LinkTable.Owner {
+
+    private static final Logger log = LoggerFactory.getLogger(Overlay.class);
 
     private final NodeContext context;
     private final StoreWriter store;
@@ -81,7 +99,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
     private final FrameSorter frames;
     private final ChannelGc gc;
     private final MachineFeed feed;
-    private final LinkOrders orders;
+    private final RelayedLinks relayed;
     private final WatchedLinks watched;
     /** How many inputs membership had handled when its views were last published. */
     private long shown;
@@ -136,7 +154,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
                 context.runtime.random(),
                 context.runtime.secureRandom(),
                 memory);
-        this.machine = new NodeMachine(context.settings, ports, this::carryOut);
+        this.machine = new NodeMachine(context.settings, ports, this);
         this.feed = new MachineFeed(self(), machine, loop, context.completions, this::handled);
         this.farewells = new Farewells(loop);
         this.contacts = new OverlayContacts(
@@ -157,7 +175,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         this.timers = new NodeTimers(loop, this::fired);
         this.probes = new Probes(
                 links, loop, watched::contains, (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
-        this.orders = new LinkOrders(links, transport, probes, context.shared.statistics);
+        this.relayed = new RelayedLinks(links);
         this.messages = new ApplicationMessages(
                 new MessagingParts(
                         context.config.messaging(),
@@ -319,16 +337,13 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         frames.take(link, frame);
     }
 
-    private void handle(Link link, NodeMessage message) {
-        if (message instanceof NodeMessage.OfReplica replica
-                && replica.frame().message() instanceof ReplicaMessage.Declined declined) {
+    private void handle(Link link, ProtocolMessage message) {
+        if (message instanceof ReplicaFrame replica && replica.message() instanceof ReplicaMessage.Declined declined) {
             refusals.told(link.peer(), declined, clocks.areKnownToDiffer(), loop.now());
             return;
         }
         feed(new NodeInput.Received(LinkView.peer(link), message));
-        if (message instanceof NodeMessage.OfMembership of
-                && of.message() instanceof MembershipMessage.NeighborReply reply
-                && !reply.accepted()) {
+        if (message instanceof MembershipMessage.NeighborReply reply && !reply.accepted()) {
             contacts.refused(link.peer());
         }
     }
@@ -418,39 +433,77 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         }
     }
 
-    private void carryOut(NodeOutput output) {
-        if (output instanceof NodeOutput.OfExchange of) {
-            messages.carryOut(of.output());
-        } else if (output instanceof NodeOutput.SendOn) {
-            // Most outputs of a busy node are messages to send: no other case is checked before.
-            orders.carryOut(output);
-        } else if (output instanceof NodeOutput.Schedule schedule) {
-            timers.schedule(schedule.timer(), schedule.delayMillis());
-        } else if (output instanceof NodeOutput.Cancel cancel) {
-            timers.cancel(cancel.timer());
-        } else if (output instanceof NodeOutput.Deliver deliver) {
+    @Override
+    public void send(NodeId to, ProtocolMessage message) {
+        context.shared.statistics.countSent(message);
+        links.send(to, NodeFrames.encode(message));
+    }
+
+    @Override
+    public void send(NodeId to, int lane, ProtocolMessage message) {
+        context.shared.statistics.countSent(message);
+        links.link(to).ifPresent(link -> send(link, lane, message));
+    }
+
+    /**
+     * If there is no memory for a frame, the link ends, because nothing that follows the frame could be used. On the next link all is sent
+     * again that has not arrived.
+     */
+    static void send(Link link, int lane, ProtocolMessage message) {
+        try {
+            link.send(lane, NodeFrames.encode(message));
+        } catch (OutOfMemoryError e) {
+            log.atWarn()
+                    .addKeyValue("peer", link.peer())
+                    .log("Closing the link to {}: {}", link.peer(), "there is no memory for a message to it");
+            link.close(CloseReason.OVERFLOW);
+        }
+    }
+
+    @Override
+    public void connect(Peer peer) {
+        links.connect(peer);
+    }
+
+    @Override
+    public void schedule(ProtocolTimer timer, long delayMillis) {
+        timers.schedule(timer, delayMillis);
+    }
+
+    @Override
+    public void cancel(ProtocolTimer timer) {
+        timers.cancel(timer);
+    }
+
+    @Override
+    public void emit(ProtocolOutput output) {
+        if (output instanceof ExchangeOutput of) {
+            messages.carryOut(of);
+        } else if (output instanceof RelayOutput of) {
+            carryOut(of);
+        } else if (output instanceof GossipOutput.Deliver deliver) {
             context.shared.subscribers.deliver(deliver.id(), deliver.broadcast());
         } else if (output instanceof NodeOutput.Emit emit) {
             display.add(emit.event());
             if (emit.event() instanceof MemberDown down && !watched.contains(down.node())) {
                 gc.died(down.node(), context.config.link().idleTimeout().toMillis());
             }
-        } else if (output instanceof NodeOutput.Notify notify) {
+        } else if (output instanceof PartOutput.Notify notify) {
             context.capabilities.onNotice(notify.notice());
         } else if (output instanceof NodeOutput.Keep keep) {
             store.keep(keep);
         } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
             contacts.syncChanged();
-            sync.carryOut(output);
+            sync.carryOut((NodeOutput) output);
         } else if (output instanceof NodeOutput.FindContact find) {
             contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
         } else if (output instanceof NodeOutput.Parted) {
             farewells.heard();
-        } else if (output instanceof NodeOutput.SeekContact) {
+        } else if (output instanceof MembershipOutput.SeekContact) {
             contacts.seek();
-        } else if (output instanceof NodeOutput.SeekStranger || output instanceof NodeOutput.TryContacts) {
-            contacts.seekStranger(output instanceof NodeOutput.TryContacts);
-        } else if (output instanceof NodeOutput.AdoptIncarnation adopt) {
+        } else if (output instanceof MembershipOutput.SeekStranger || output instanceof SyncOutput.TryContacts) {
+            contacts.seekStranger(output instanceof SyncOutput.TryContacts);
+        } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
             life.adopt(incarnation);
         } else if (output instanceof NodeOutput.SetBack setBack) {
@@ -462,7 +515,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
             clocks.tell(of.news());
         } else if (output instanceof NodeOutput.Refused refused) {
             refusals.refused(refused, clocks.areKnownToDiffer(), loop.now());
-        } else if (output instanceof NodeOutput.Answered answered) {
+        } else if (output instanceof PartOutput.Answered answered) {
             commands.answered(answered);
         } else if (output instanceof NodeOutput.Revoked revoked) {
             revoking.save();
@@ -472,7 +525,21 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         } else if (output instanceof NodeOutput.Dropped dropped) {
             context.shared.statistics.count(dropped);
         } else {
-            orders.carryOut(output);
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void carryOut(RelayOutput output) {
+        if (output instanceof RelayOutput.Arrived arrived) {
+            transport.receive(arrived.back(), arrived.packet());
+        } else if (output instanceof RelayOutput.ConnectOver connect) {
+            relayed.connect(connect);
+        } else if (output instanceof RelayOutput.Renew renew) {
+            links.renew(renew.node());
+        } else if (output instanceof RelayOutput.Abandon abandon) {
+            relayed.abandon(abandon.route());
+        } else {
+            throw new UnhandledCaseException(output);
         }
     }
 
@@ -489,7 +556,7 @@ final class Overlay implements TransportListener, LinkTable.Owner {
         return sharedDirectory || context.trust.pins().isEmpty() ? ContactsResult.ALONE : ContactsResult.NO_CONTACT;
     }
 
-    private void fired(NodeTimer timer) {
+    private void fired(ProtocolTimer timer) {
         context.shared.statistics.count(timer);
         feed(new NodeInput.TimerFired(timer));
     }

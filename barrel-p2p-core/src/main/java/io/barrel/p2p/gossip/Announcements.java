@@ -2,24 +2,24 @@ package io.barrel.p2p.gossip;
 
 import io.barrel.p2p.gossip.GossipMessage.Announcement;
 import io.barrel.p2p.gossip.GossipMessage.IHave;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 
 /** Announcements that wait to be sent together to the same peer, for a moment or until a message is full. */
 final class Announcements {
 
     private final long delayMillis;
-    private final Consumer<GossipOutput> outputs;
+    private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final Map<NodeId, Map<MessageId, Announcement>> waiting = new LinkedHashMap<>();
     private boolean scheduled;
 
-    Announcements(long delayMillis, Consumer<GossipOutput> outputs) {
+    Announcements(long delayMillis, Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.delayMillis = delayMillis;
-        this.outputs = outputs;
+        this.effects = effects;
     }
 
     void add(NodeId peer, Announcement announcement) {
@@ -30,7 +30,7 @@ final class Announcements {
             send(peer, toPeer);
         } else if (!scheduled) {
             scheduled = true;
-            outputs.accept(new GossipOutput.Schedule(new GossipTimer.Flush(), delayMillis));
+            effects.schedule(new GossipTimer.Flush(), delayMillis);
         }
     }
 
@@ -59,6 +59,6 @@ final class Announcements {
 
     private void send(NodeId peer, Map<MessageId, Announcement> announcements) {
         List<Announcement> all = new ArrayList<>(announcements.values());
-        outputs.accept(new GossipOutput.Send(peer, new IHave(all)));
+        effects.send(peer, new IHave(all));
     }
 }

@@ -1,7 +1,9 @@
 package io.barrel.p2p.gossip;
 
+import io.barrel.p2p.machine.ProtocolTimer;
+
 /** A timer of the Plumtree machine, as a value. */
-public sealed interface GossipTimer {
+public sealed interface GossipTimer extends ProtocolTimer {
 
     /** Time to send the announcements that wait. */
     record Flush() implements GossipTimer {}

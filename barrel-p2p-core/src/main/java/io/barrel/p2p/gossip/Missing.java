@@ -1,6 +1,7 @@
 package io.barrel.p2p.gossip;
 
 import io.barrel.p2p.gossip.GossipMessage.Announcement;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ final class Missing {
     /** How many nodes that announced the same broadcast are remembered: an active view has five. */
     static final int ANNOUNCERS = 8;
 
-    private final Consumer<GossipOutput> outputs;
+    private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final Map<MessageId, Map<NodeId, Announcer>> missing = new HashMap<>();
     /** What each node announced, oldest first; without nodes that announced nothing. */
     private final Map<NodeId, Set<MessageId>> announced = new LinkedHashMap<>();
@@ -41,8 +41,8 @@ final class Missing {
         }
     }
 
-    Missing(Consumer<GossipOutput> outputs) {
-        this.outputs = outputs;
+    Missing(Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
+        this.effects = effects;
     }
 
     /** Whether this is the first announcement of the broadcast. */
@@ -131,7 +131,7 @@ final class Missing {
     /** The broadcast arrived, or is not waited for any more. */
     void found(MessageId id) {
         if (remove(id)) {
-            outputs.accept(new GossipOutput.Cancel(new GossipTimer.Missing(id)));
+            effects.cancel(new GossipTimer.Missing(id));
         }
     }
 

@@ -6,10 +6,10 @@ import io.barrel.p2p.gossip.GossipMessage.Graft;
 import io.barrel.p2p.gossip.GossipMessage.IHave;
 import io.barrel.p2p.gossip.GossipMessage.Prune;
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Each broadcast is delivered at most once. At rest nothing is sent and, once the last broadcast is forgotten, no timer is
  * set. The same inputs and the same random numbers give the same outputs.
  *
- * <p>Not safe for use by several threads, and not re-entrant: the consumer must not call {@link #handle}.
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
  */
 public final class Plumtree {
 
@@ -42,7 +42,7 @@ public final class Plumtree {
     private final GossipConfig config;
     private final RandomGenerator random;
     private final Predicate<NodeId> congested;
-    private final Consumer<GossipOutput> outputs;
+    private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final Tree tree = new Tree();
     private final Shaper shaper = new Shaper();
     private final SeenIds seen;
@@ -60,23 +60,23 @@ public final class Plumtree {
      * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use it
      *     first
      * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
-     * @param outputs takes what is to be done, in order, before {@link #handle} returns
+     * @param effects through which it acts
      */
     public Plumtree(
             NodeId self,
             GossipConfig config,
             RandomGenerator random,
             Predicate<NodeId> congested,
-            Consumer<GossipOutput> outputs) {
+            Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.self = self;
         this.config = config;
         this.random = random;
         this.congested = congested;
-        this.outputs = outputs;
+        this.effects = effects;
         this.seen = new SeenIds(config.cacheAge().toMillis());
         this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
-        this.missing = new Missing(outputs);
-        this.announcements = new Announcements(config.announceDelay().toMillis(), outputs);
+        this.missing = new Missing(effects);
+        this.announcements = new Announcements(config.announceDelay().toMillis(), effects);
     }
 
     /**
@@ -181,7 +181,7 @@ public final class Plumtree {
     private void take(Push push, @Nullable NodeId from, long now) {
         seen.add(push.id(), now);
         cache.add(push, from, now);
-        outputs.accept(new GossipOutput.Deliver(
+        effects.emit(new GossipOutput.Deliver(
                 push.id(), new Broadcast(push.topic(), push.origin(), push.payload(), push.context())));
         for (NodeId peer : tree.peers()) {
             if (peer.equals(from) || missing.isAnnouncedBy(push.id(), peer)) {
@@ -298,11 +298,11 @@ public final class Plumtree {
     }
 
     private void schedule(GossipTimer timer, long delayMillis) {
-        outputs.accept(new GossipOutput.Schedule(timer, delayMillis));
+        effects.schedule(timer, delayMillis);
     }
 
     private void send(NodeId to, GossipMessage message) {
-        outputs.accept(new GossipOutput.Send(to, message));
+        effects.send(to, message);
     }
 
     /** The current tree and cache. */

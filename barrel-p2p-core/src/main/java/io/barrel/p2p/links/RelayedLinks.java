@@ -1,6 +1,6 @@
 package io.barrel.p2p.links;
 
-import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.relay.RelayOutput;
 import io.barrel.p2p.transport.CloseReason;
 import io.barrel.p2p.transport.LinkTable;
 import io.barrel.p2p.wire.NodeId;
@@ -22,7 +22,7 @@ public final class RelayedLinks {
     }
 
     /** Dials a node over others. */
-    public void connect(NodeOutput.ConnectOver connect) {
+    public void connect(RelayOutput.ConnectOver connect) {
         if (connect.failure() != null) {
             NodeId peer = connect.peer().node();
             log.atInfo()

@@ -1,6 +1,6 @@
 package io.barrel.p2p.loop;
 
-import io.barrel.p2p.node.NodeTimer;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.transport.Loop;
 import java.util.HashMap;
 import java.util.Map;
@@ -10,24 +10,24 @@ import java.util.function.Consumer;
 public final class NodeTimers {
 
     private final Loop loop;
-    private final Consumer<NodeTimer> fired;
-    private final Map<NodeTimer, Loop.Cancellable> tasks = new HashMap<>();
+    private final Consumer<ProtocolTimer> fired;
+    private final Map<ProtocolTimer, Loop.Cancellable> tasks = new HashMap<>();
 
     /** Creates it without timers. {@code fired} is called on the loop. */
-    public NodeTimers(Loop loop, Consumer<NodeTimer> fired) {
+    public NodeTimers(Loop loop, Consumer<ProtocolTimer> fired) {
         this.loop = loop;
         this.fired = fired;
     }
 
     /** Sets a timer, or replaces it. */
-    public void schedule(NodeTimer timer, long delayMillis) {
+    public void schedule(ProtocolTimer timer, long delayMillis) {
         Loop.Cancellable former = tasks.put(timer, start(timer, delayMillis));
         if (former != null) {
             former.cancel();
         }
     }
 
-    private Loop.Cancellable start(NodeTimer timer, long delayMillis) {
+    private Loop.Cancellable start(ProtocolTimer timer, long delayMillis) {
         if (delayMillis > 0) {
             return loop.schedule(() -> fire(timer), delayMillis);
         }
@@ -39,10 +39,10 @@ public final class NodeTimers {
     /** A timer without a delay: fires when the loop has done what is waiting now. */
     private final class Soon implements Runnable, Loop.Cancellable {
 
-        private final NodeTimer timer;
+        private final ProtocolTimer timer;
         private boolean cancelled;
 
-        Soon(NodeTimer timer) {
+        Soon(ProtocolTimer timer) {
             this.timer = timer;
         }
 
@@ -60,14 +60,14 @@ public final class NodeTimers {
     }
 
     /** Does nothing if the timer is not set. */
-    public void cancel(NodeTimer timer) {
+    public void cancel(ProtocolTimer timer) {
         Loop.Cancellable task = tasks.remove(timer);
         if (task != null) {
             task.cancel();
         }
     }
 
-    private void fire(NodeTimer timer) {
+    private void fire(ProtocolTimer timer) {
         tasks.remove(timer);
         fired.accept(timer);
     }

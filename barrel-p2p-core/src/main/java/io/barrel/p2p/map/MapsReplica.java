@@ -2,6 +2,7 @@ package io.barrel.p2p.map;
 
 import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.BroadcastCoalescer;
@@ -16,9 +17,11 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaPolicy;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
@@ -33,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +53,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
 
     private final PartPorts ports;
     private final long activeMillis;
-    private final Consumer<PartOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
     private final BroadcastCoalescer broadcasts;
     private final Lives lives;
     private final MapRules rules;
@@ -62,8 +64,12 @@ public final class MapsReplica extends LwwPart implements DurablePart {
     private long wakeAt = Long.MAX_VALUE;
 
     /** Creates it without entries. */
-    public MapsReplica(ReplicaConfig config, PartPorts ports, SyncPorts sync, Consumer<PartOutput> outputs) {
-        this(config, ports, sync, outputs, Parts.of(config, ports));
+    public MapsReplica(
+            ReplicaConfig config,
+            PartPorts ports,
+            SyncPorts sync,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        this(config, ports, sync, effects, Parts.of(config, ports));
     }
 
     /** What both this class and its superclass need. */
@@ -78,13 +84,17 @@ public final class MapsReplica extends LwwPart implements DurablePart {
     }
 
     private MapsReplica(
-            ReplicaConfig config, PartPorts ports, SyncPorts sync, Consumer<PartOutput> outputs, Parts parts) {
-        super(NAME, config, ports, sync, parts.rules(), outputs);
+            ReplicaConfig config,
+            PartPorts ports,
+            SyncPorts sync,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects,
+            Parts parts) {
+        super(NAME, config, ports, sync, parts.rules(), effects);
         this.ports = ports;
         this.activeMillis = ReplicaPolicy.activeMillis(config);
         this.view = parts.view();
-        this.outputs = outputs;
-        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, outputs);
+        this.effects = effects;
+        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, effects::emit);
         this.lives = parts.lives();
         this.rules = parts.rules();
     }
@@ -327,7 +337,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         }
         expiries.take(ports.wallMillis().getAsLong(), this::showAgain);
         if (!changed.isEmpty()) {
-            outputs.accept(new PartOutput.Notify(new MapNotice(Map.copyOf(changed))));
+            effects.emit(new PartOutput.Notify(new MapNotice(Map.copyOf(changed))));
             changed.clear();
         }
         wake(now);
@@ -370,7 +380,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         }
         if (next < wakeAt) {
             wakeAt = next;
-            outputs.accept(new PartOutput.Wake(next - now));
+            effects.emit(new PartOutput.Wake(next - now));
         }
     }
 }

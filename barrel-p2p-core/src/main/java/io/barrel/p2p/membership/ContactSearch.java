@@ -47,7 +47,7 @@ final class ContactSearch {
         if (!searching) {
             searching = true;
             beganAt = now;
-            around.outputs().accept(new MembershipOutput.SeekContact());
+            around.effects().emit(new MembershipOutput.SeekContact());
         }
     }
 
@@ -86,7 +86,7 @@ final class ContactSearch {
                     HEAL_PERIODS_PER_STRANGER * around.config().healPeriod().toMillis();
             strangerPause = Math.min(2 * strangerPause, longest);
             nextStrangerAt = now + around.jittered(strangerPause);
-            around.outputs().accept(new MembershipOutput.SeekStranger());
+            around.effects().emit(new MembershipOutput.SeekStranger());
         }
         if (searching || now < nextAt) {
             return;

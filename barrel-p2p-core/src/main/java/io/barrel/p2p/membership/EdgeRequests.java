@@ -146,7 +146,7 @@ final class EdgeRequests {
     }
 
     private void connect(Proposal proposal) {
-        around.outputs().accept(new MembershipOutput.Connect(proposal.peer()));
+        around.effects().connect(proposal.peer());
     }
 
     /** The proposal is answered, or no longer needs an answer. */

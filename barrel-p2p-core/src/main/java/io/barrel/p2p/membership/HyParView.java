@@ -2,6 +2,7 @@ package io.barrel.p2p.membership;
 
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeLeft;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.membership.ActiveView.Neighbor;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect;
 import io.barrel.p2p.membership.MembershipMessage.ForwardJoin;
@@ -13,7 +14,6 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * {@code passiveSize}, no peer is in both, and this node is in neither. The same inputs and the same random numbers
  * give the same outputs.
  *
- * <p>Not safe for use by several threads, and not re-entrant: the consumer must not call {@link #handle}.
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
  */
 public final class HyParView {
 
@@ -52,15 +52,15 @@ public final class HyParView {
      * @param config the parameters
      * @param random the only source of randomness
      * @param proximity how far linked peers are
-     * @param outputs receives the actions to carry out, in order, within {@link #handle}
+     * @param effects through which it acts
      */
     public HyParView(
             Peer self,
             HyParViewConfig config,
             RandomGenerator random,
             Proximity proximity,
-            Consumer<MembershipOutput> outputs) {
-        this(self, config, random, proximity, node -> false, outputs);
+            Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
+        this(self, config, random, proximity, node -> false, effects);
     }
 
     /**
@@ -75,8 +75,8 @@ public final class HyParView {
             RandomGenerator random,
             Proximity proximity,
             Predicate<NodeId> barred,
-            Consumer<MembershipOutput> outputs) {
-        this.around = new Surroundings(self.node(), config, random, proximity, barred, outputs);
+            Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
+        this.around = new Surroundings(self.node(), config, random, proximity, barred, effects);
         this.contacts = new ContactSearch(around);
         this.views = new PeerViews(around, contacts);
         NearerEdges nearer = new NearerEdges(around, views.active());

@@ -1,5 +1,6 @@
 package io.barrel.p2p.membership;
 
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -39,7 +40,7 @@ public sealed interface MembershipInput {
     record LinkLost(NodeId peer, Loss loss) implements MembershipInput {}
 
     /**
-     * A {@link MembershipOutput.Connect} failed.
+     * A {@link Effects#connect} failed.
      *
      * @param peer the peer that could not be reached
      * @param rejected whether it was refused by authentication or admission, rather than unreachable

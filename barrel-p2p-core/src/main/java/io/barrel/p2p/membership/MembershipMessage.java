@@ -1,12 +1,13 @@
 package io.barrel.p2p.membership;
 
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The messages of HyParView. An edge is the random number that two peers agreed on when they became neighbours. */
-public sealed interface MembershipMessage {
+public sealed interface MembershipMessage extends ProtocolMessage {
 
     /**
      * Asks the receiver, its contact, to accept the sender.

@@ -1,9 +1,10 @@
 package io.barrel.p2p.membership;
 
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.wire.NodeId;
 
 /** A timer of the membership machine, as a value. */
-public sealed interface MembershipTimer {
+public sealed interface MembershipTimer extends ProtocolTimer {
 
     /** Time for a shuffle. */
     record Shuffle() implements MembershipTimer {}

@@ -1,20 +1,20 @@
 package io.barrel.p2p.membership;
 
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * What all classes of the machine share: the node itself, its parameters, its randomness and its outputs.
+ * What all classes of the machine share: the node itself, its parameters, its randomness and its effects.
  *
  * @param self this node
  * @param config the parameters
  * @param random the only source of randomness
  * @param proximity how far peers are
  * @param barred nodes that it does not link to
- * @param outputs receives the actions to carry out
+ * @param effects through which it acts
  */
 record Surroundings(
         NodeId self,
@@ -22,7 +22,7 @@ record Surroundings(
         RandomGenerator random,
         Proximity proximity,
         Predicate<NodeId> barred,
-        Consumer<MembershipOutput> outputs) {
+        Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
 
     boolean isSelf(NodeId node) {
         return self.equals(node);
@@ -33,19 +33,19 @@ record Surroundings(
     }
 
     void send(NodeId to, MembershipMessage message) {
-        outputs.accept(new MembershipOutput.Send(to, message));
+        effects.send(to, message);
     }
 
     void emit(P2pEvent event) {
-        outputs.accept(new MembershipOutput.Emit(event));
+        effects.emit(new MembershipOutput.Emit(event));
     }
 
     void schedule(MembershipTimer timer, long delayMillis) {
-        outputs.accept(new MembershipOutput.Schedule(timer, delayMillis));
+        effects.schedule(timer, delayMillis);
     }
 
     void cancel(MembershipTimer timer) {
-        outputs.accept(new MembershipOutput.Cancel(timer));
+        effects.cancel(timer);
     }
 
     /** A random number other than 0, for an edge or a shuffle. */

@@ -1,19 +1,19 @@
 package io.barrel.p2p.messaging;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The conversations of one node with others (docs/protocol.md, Messages). Messages are numbered, kept until the other side
  * has them, and sent again over the next link, so that each is handled once and in order even if links are lost.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: the consumer must not
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not
  * call {@link #handle}.
  */
 public final class Exchange {
@@ -30,7 +30,7 @@ public final class Exchange {
     private static final long GONE_PERIOD = 1_000;
 
     private final ExchangePorts ports;
-    private final Consumer<ExchangeOutput> outputs;
+    private final Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects;
     private final Map<NodeId, Correspondent> correspondents = new LinkedHashMap<>();
     private final Timers timers;
     private final Speech speech;
@@ -44,17 +44,18 @@ public final class Exchange {
     /**
      * An exchange without conversations.
      *
-     * @param outputs takes what is to be done, in order, before {@link #handle} returns
+     * @param effects through which it acts
      */
-    public Exchange(MessagingConfig config, ExchangePorts ports, Consumer<ExchangeOutput> outputs) {
+    public Exchange(
+            MessagingConfig config, ExchangePorts ports, Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects) {
         this.ports = ports;
-        this.outputs = outputs;
-        this.timers = new Timers(outputs);
-        this.speech = new Speech(outputs, timers, peer -> correspondent(peer).linked);
+        this.effects = effects;
+        this.timers = new Timers(effects);
+        this.speech = new Speech(effects, timers, peer -> correspondent(peer).linked);
         this.shortage = new Shortage(timers, speech);
-        this.answers = new Answers(ports, outputs, shortage, this::pump);
-        this.sender = new Sender(ports, outputs, speech, answers, () -> now);
-        this.callingSide = new CallingSide(config, ports, outputs, timers, speech, answers, sender);
+        this.answers = new Answers(ports, effects::emit, shortage, this::pump);
+        this.sender = new Sender(ports, effects::emit, speech, answers, () -> now);
+        this.callingSide = new CallingSide(config, ports, effects::emit, timers, speech, answers, sender);
     }
 
     /** Calls that are not completed. */
@@ -154,7 +155,7 @@ public final class Exchange {
             }
         } catch (MalformedInputException e) {
             breakOff(correspondent, frame);
-            outputs.accept(new ExchangeOutput.Violated(from, String.valueOf(e.getMessage())));
+            effects.emit(new ExchangeOutput.Violated(from, String.valueOf(e.getMessage())));
         }
     }
 

@@ -1,16 +1,14 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 
 /** An action that an {@link Exchange} asks for. */
-public sealed interface ExchangeOutput {
+public sealed interface ExchangeOutput extends ProtocolOutput {
 
     /** Link to a node; answered by {@code Linked} or {@code ConnectFailed}. */
-    record Connect(NodeId peer) implements ExchangeOutput {}
-
-    /** Send a frame on a lane of the link to a node. */
-    record SendTo(NodeId to, int lane, MessageFrame frame) implements ExchangeOutput {}
+    record LinkNeeded(NodeId peer) implements ExchangeOutput {}
 
     /** Pass a message to its handler; answered by {@code Taken}, and by {@code Replied} or {@code Failed} for a request. */
     record Deliver(Delivery delivery) implements ExchangeOutput {}
@@ -53,7 +51,4 @@ public sealed interface ExchangeOutput {
 
     /** A node violates the protocol: its link must not be used any more. */
     record Violated(NodeId peer, String detail) implements ExchangeOutput {}
-
-    /** Set a timer, unless it is set. */
-    record Schedule(ExchangeTimer timer, long delayMillis) implements ExchangeOutput {}
 }

@@ -1,7 +1,9 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.ProtocolTimer;
+
 /** Timers of an {@link Exchange}. */
-public enum ExchangeTimer {
+public enum ExchangeTimer implements ProtocolTimer {
     /** Time to look for calls whose time is up. */
     DEADLINES,
     /** Time to acknowledge what was received, if no other frame has done so. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.wire.PooledBuffer;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -46,7 +47,8 @@ public record MessageFrame(
         int depth,
         long behind,
         int messages,
-        @Nullable PooledBuffer pooled) {
+        @Nullable PooledBuffer pooled)
+        implements ProtocolMessage {
 
     /** A frame that was not sent by a handler. */
     public MessageFrame(

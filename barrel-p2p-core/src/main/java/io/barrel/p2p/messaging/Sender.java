@@ -85,7 +85,7 @@ final class Sender {
     void connect(Correspondent correspondent) {
         if (!correspondent.connecting) {
             correspondent.connecting = true;
-            outputs.accept(new ExchangeOutput.Connect(correspondent.node));
+            outputs.accept(new ExchangeOutput.LinkNeeded(correspondent.node));
         }
     }
 }

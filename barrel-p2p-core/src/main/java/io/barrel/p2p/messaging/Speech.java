@@ -1,12 +1,12 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -18,15 +18,15 @@ final class Speech {
     /** How long an acknowledgement waits for another frame to carry it, in milliseconds: at least this long, at most twice. */
     static final long DELAY = 10;
 
-    private final Consumer<ExchangeOutput> outputs;
+    private final Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects;
     private final Timers timers;
     private final Predicate<NodeId> linked;
     private final Set<Conversation> untold = new LinkedHashSet<>();
     private final Set<Conversation> longUntold = new LinkedHashSet<>();
     private final Set<Conversation> awaited = new LinkedHashSet<>();
 
-    Speech(Consumer<ExchangeOutput> outputs, Timers timers, Predicate<NodeId> linked) {
-        this.outputs = outputs;
+    Speech(Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects, Timers timers, Predicate<NodeId> linked) {
+        this.effects = effects;
         this.timers = timers;
         this.linked = linked;
     }
@@ -101,12 +101,12 @@ final class Speech {
         untold.remove(in);
         longUntold.remove(in);
         awaited.remove(in);
-        outputs.accept(new ExchangeOutput.SendTo(in.peer, in.lane(), frame));
+        effects.send(in.peer, in.lane(), frame);
     }
 
     /** Acknowledges a reply that nobody waits for any more, so that the other node does not keep it. */
     void discard(NodeId peer, int lane, MessageFrame reply) {
-        outputs.accept(new ExchangeOutput.SendTo(
+        effects.send(
                 peer,
                 lane,
                 new MessageFrame(
@@ -122,12 +122,12 @@ final class Speech {
                         null,
                         "",
                         Map.of(),
-                        MessageFrame.NO_PAYLOAD)));
+                        MessageFrame.NO_PAYLOAD));
     }
 
     /** Tells the other node that this conversation does not exist and that its messages are not accepted. */
     void refuse(NodeId peer, int lane, MessageFrame frame, MessagingFailure failure, String detail) {
-        outputs.accept(new ExchangeOutput.SendTo(
+        effects.send(
                 peer,
                 lane,
                 new MessageFrame(
@@ -143,7 +143,7 @@ final class Speech {
                         failure,
                         detail,
                         Map.of(),
-                        MessageFrame.NO_PAYLOAD)));
+                        MessageFrame.NO_PAYLOAD));
     }
 
     /** Something was received that may not have been acknowledged. */

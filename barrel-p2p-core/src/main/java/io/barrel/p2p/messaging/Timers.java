@@ -1,23 +1,23 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.Effects;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Which timers of an exchange are set. */
 final class Timers {
 
     private final Set<ExchangeTimer> set = EnumSet.noneOf(ExchangeTimer.class);
-    private final Consumer<ExchangeOutput> outputs;
+    private final Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects;
 
-    Timers(Consumer<ExchangeOutput> outputs) {
-        this.outputs = outputs;
+    Timers(Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects) {
+        this.effects = effects;
     }
 
     /** Sets a timer unless it is set. */
     void set(ExchangeTimer timer, long delayMillis) {
         if (set.add(timer)) {
-            outputs.accept(new ExchangeOutput.Schedule(timer, delayMillis));
+            effects.schedule(timer, delayMillis);
         }
     }
 

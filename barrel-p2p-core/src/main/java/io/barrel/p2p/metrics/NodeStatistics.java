@@ -9,13 +9,17 @@ import io.barrel.p2p.event.NodeLeft;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolTimer;
+import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.membership.MembershipTimer;
-import io.barrel.p2p.node.NodeMessage;
+import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.node.NodeTimer;
 import io.barrel.p2p.path.MigrationException;
 import io.barrel.p2p.relay.RelayMessage;
+import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.wire.Protocols;
 import java.util.Collections;
@@ -152,9 +156,9 @@ public final class NodeStatistics {
     }
 
     /** Counts a timer that has fired, if there is a meter for it. */
-    public void count(NodeTimer fired) {
-        if (fired instanceof NodeTimer.OfMembership of) {
-            count(of.timer());
+    public void count(ProtocolTimer fired) {
+        if (fired instanceof MembershipTimer of) {
+            count(of);
         }
     }
 
@@ -179,23 +183,22 @@ public final class NodeStatistics {
     }
 
     /** Counts a message that a peer sent. */
-    public void countReceived(NodeMessage message) {
-        if (message instanceof NodeMessage.OfGossip gossip && gossip.frame().message() instanceof GossipMessage.Push) {
+    public void countReceived(ProtocolMessage message) {
+        if (message instanceof GossipFrame gossip && gossip.message() instanceof GossipMessage.Push) {
             gossipReceived.increment();
         }
     }
 
     /** Counts a message that is sent to a peer. */
-    public void countSent(NodeMessage message) {
-        if (message instanceof NodeMessage.OfGossip gossip) {
-            countSent(gossip.frame().message());
-        } else if (message instanceof NodeMessage.OfRelay relay) {
-            if (relay.message() instanceof RelayMessage.Packet) {
-                packetsRelayed.increment();
-            }
-        } else if (message instanceof NodeMessage.OfMembership
-                || message instanceof NodeMessage.OfReplica
-                || message instanceof NodeMessage.OfExchange) {
+    public void countSent(ProtocolMessage message) {
+        if (message instanceof GossipFrame gossip) {
+            countSent(gossip.message());
+        } else if (message instanceof RelayMessage.Packet) {
+            packetsRelayed.increment();
+        } else if (message instanceof RelayMessage
+                || message instanceof MembershipMessage
+                || message instanceof ReplicaFrame
+                || message instanceof MessageFrame) {
             // These messages have no meters of their own.
         } else {
             throw new UnhandledCaseException(message);

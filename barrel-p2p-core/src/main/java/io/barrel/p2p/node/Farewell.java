@@ -5,6 +5,10 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipInput;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.Plumtree;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect;
 import io.barrel.p2p.roster.RosterReplica;
 import io.barrel.p2p.wire.NodeId;
@@ -16,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +64,7 @@ final class Farewell {
     private final Plumtree gossip;
     private final RosterReplica roster;
     private final RandomGenerator random;
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
 
     /** Neighbours, and members that were dialled. */
     private final Set<NodeId> tried = new HashSet<>();
@@ -96,11 +99,15 @@ final class Farewell {
     /** A question, which is sent over an edge that does not exist. */
     private record Question(long edge, long askedAt) {}
 
-    Farewell(Plumtree gossip, RosterReplica roster, RandomGenerator random, Consumer<NodeOutput> outputs) {
+    Farewell(
+            Plumtree gossip,
+            RosterReplica roster,
+            RandomGenerator random,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
         this.gossip = gossip;
         this.roster = roster;
         this.random = random;
-        this.outputs = outputs;
+        this.effects = effects;
     }
 
     /**
@@ -123,7 +130,7 @@ final class Farewell {
     /** The node is told to leave again. */
     void repeat() {
         if (!saying || parted) {
-            outputs.accept(new NodeOutput.Parted());
+            effects.emit(new NodeOutput.Parted());
         }
     }
 
@@ -133,8 +140,7 @@ final class Farewell {
             return;
         }
         if (input instanceof NodeInput.Received received) {
-            if (received.message() instanceof NodeMessage.OfMembership of
-                    && of.message() instanceof Disconnect answer) {
+            if (received.message() instanceof Disconnect answer) {
                 onAnswer(received.from().node(), answer, now);
             }
         } else if (input instanceof NodeInput.Linked linked) {
@@ -175,7 +181,7 @@ final class Farewell {
         long edge = random.nextLong() | 1;
         asked.put(peer, new Question(edge, now));
         GossipFrame question = new GossipFrame(edge, new GossipMessage.Graft(List.of()));
-        outputs.accept(new NodeOutput.Send(peer, new NodeMessage.OfGossip(question)));
+        effects.send(peer, question);
     }
 
     private void onAnswer(NodeId peer, Disconnect answer, long now) {
@@ -241,14 +247,14 @@ final class Farewell {
     }
 
     private void schedule() {
-        outputs.accept(new NodeOutput.Schedule(new NodeTimer.Farewell(), WAVE_MILLIS));
+        effects.schedule(new NodeTimer.Farewell(), WAVE_MILLIS);
     }
 
     private void dialOthers() {
         for (Peer other : roster.anyAlive(Math.min(wave, MOST - tried.size()), tried::contains)) {
             tried.add(other.node());
             dialled.add(other.node());
-            outputs.accept(new NodeOutput.Connect(other));
+            effects.connect(other);
         }
         wave *= 2;
     }
@@ -270,7 +276,7 @@ final class Farewell {
     private void part() {
         if (!parted) {
             parted = true;
-            outputs.accept(new NodeOutput.Parted());
+            effects.emit(new NodeOutput.Parted());
         }
     }
 
@@ -284,7 +290,7 @@ final class Farewell {
         tried.clear();
         dialled.clear();
         asked.clear();
-        outputs.accept(new NodeOutput.Cancel(new NodeTimer.Farewell()));
+        effects.cancel(new NodeTimer.Farewell());
         part();
     }
 }

@@ -1,6 +1,10 @@
 package io.barrel.p2p.node;
 
 import io.barrel.p2p.claim.ClaimReplica;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.node.NodeOutput.HandedOver.Outcome;
 import io.barrel.p2p.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.replica.SyncInput;
@@ -17,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +51,7 @@ final class HandOver {
     private final NodeId self;
     private final ReplicatedParts parts;
     private final NodeLinks links;
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
 
     /** The members that may take the entries, in the order in which they are asked. */
     private final Map<NodeId, Peer> candidates = new LinkedHashMap<>();
@@ -79,11 +82,15 @@ final class HandOver {
 
     private int searches;
 
-    HandOver(NodeId self, ReplicatedParts parts, NodeLinks links, Consumer<NodeOutput> outputs) {
+    HandOver(
+            NodeId self,
+            ReplicatedParts parts,
+            NodeLinks links,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
         this.self = self;
         this.parts = parts;
         this.links = links;
-        this.outputs = outputs;
+        this.effects = effects;
     }
 
     /** The node is about to leave the overlay, and to forget its members. */
@@ -117,7 +124,7 @@ final class HandOver {
         if (parts.durable().stream().allMatch(part -> part.sync().entries() == 0)) {
             end(Outcome.EMPTY, null);
         } else {
-            outputs.accept(new NodeOutput.Schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, timeoutMillis)));
+            effects.schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, timeoutMillis));
             proceed(now);
         }
     }
@@ -186,7 +193,7 @@ final class HandOver {
             giveUp(Outcome.TIMED_OUT);
             return;
         }
-        outputs.accept(new NodeOutput.Schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, deadline - now)));
+        effects.schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, deadline - now));
         if (searchUntil != 0 && now >= searchUntil) {
             giveUp(failure);
             return;
@@ -227,7 +234,7 @@ final class HandOver {
         } else if (searchUntil == 0) {
             searches++;
             searchUntil = now + CONTACTS_MILLIS;
-            outputs.accept(new NodeOutput.FindContact(List.copyOf(declined.values())));
+            effects.emit(new NodeOutput.FindContact(List.copyOf(declined.values())));
         }
     }
 
@@ -258,7 +265,7 @@ final class HandOver {
     private void dial() {
         for (Peer peer : List.copyOf(candidates.values())) {
             if (dialled.size() < DIALS && !links.isLinked(peer.node()) && dialled.add(peer.node())) {
-                outputs.accept(new NodeOutput.Connect(peer));
+                effects.connect(peer);
             }
         }
     }
@@ -269,7 +276,7 @@ final class HandOver {
 
     private void end(Outcome outcome, @Nullable NodeId taker) {
         underWay = false;
-        outputs.accept(new NodeOutput.Cancel(new NodeTimer.HandOver()));
-        outputs.accept(new NodeOutput.HandedOver(outcome, taker));
+        effects.cancel(new NodeTimer.HandOver());
+        effects.emit(new NodeOutput.HandedOver(outcome, taker));
     }
 }

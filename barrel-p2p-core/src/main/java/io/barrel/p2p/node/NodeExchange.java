@@ -1,16 +1,22 @@
 package io.barrel.p2p.node;
 
-import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.Call;
 import io.barrel.p2p.messaging.Exchange;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.ExchangePorts;
+import io.barrel.p2p.messaging.ExchangeTimer;
 import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.relay.RelayMessage;
 import io.barrel.p2p.relay.RelayOutput;
 import io.barrel.p2p.relay.RelayPorts;
+import io.barrel.p2p.relay.RelayTimer;
 import io.barrel.p2p.relay.Relays;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
@@ -39,7 +45,7 @@ final class NodeExchange {
     private final NodePorts ports;
     private final NodeTime time;
     private final Roster roster;
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final Consumer<Runnable> steps;
     private final LongSupplier clock;
     private final Exchange exchange;
@@ -60,7 +66,7 @@ final class NodeExchange {
             NodeTime time,
             Roster roster,
             Supplier<? extends Collection<NodeId>> neighbors,
-            Consumer<NodeOutput> outputs,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             Consumer<Runnable> steps,
             LongSupplier clock) {
         this.self = settings.self().node();
@@ -68,12 +74,16 @@ final class NodeExchange {
         this.ports = ports;
         this.time = time;
         this.roster = roster;
-        this.outputs = outputs;
+        this.effects = effects;
         this.steps = steps;
         this.clock = clock;
-        this.exchange = new Exchange(settings.messaging(), new OfExchange(), this::carryOut);
-        this.relays = new Relays(self, settings.relay(), new OfRelays(neighbors), ports.random(), this::carryOut);
         this.casts = new RelayedCasts(mostCasts);
+        this.exchange = new Exchange(
+                settings.messaging(),
+                new OfExchange(),
+                new ExchangeEffects(self, effects, casts, this::connect, this::enqueue));
+        this.relays = new Relays(
+                self, settings.relay(), new OfRelays(neighbors), ports.random(), effects.nested(this::carryOut));
     }
 
     /** Whether an input concerns only messages, so that the other protocols need not handle it. */
@@ -81,11 +91,11 @@ final class NodeExchange {
         return input instanceof NodeInput.OfExchange
                 || input instanceof NodeInput.Relay
                 || (input instanceof NodeInput.Received received && isMessage(received.message()))
-                || (input instanceof NodeInput.TimerFired fired && fired.timer() instanceof NodeTimer.OfExchange);
+                || (input instanceof NodeInput.TimerFired fired && fired.timer() instanceof ExchangeTimer);
     }
 
-    private static boolean isMessage(NodeMessage message) {
-        return message instanceof NodeMessage.OfExchange || message instanceof NodeMessage.OfRelay;
+    private static boolean isMessage(ProtocolMessage message) {
+        return message instanceof MessageFrame || message instanceof RelayMessage;
     }
 
     /** Whether a link to a node is in use: something is under way with it, or went over it recently. */
@@ -125,25 +135,20 @@ final class NodeExchange {
         if (call.wantsReply() || call.messages() > 1 || !relays.isRelayed(call.to()) || casts.begin(call)) {
             return true;
         }
-        outputs.accept(new NodeOutput.Dropped(NodeOutput.Dropped.What.CAST));
-        outputs.accept(new NodeOutput.OfExchange(new ExchangeOutput.CallFailed(
+        effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.CAST));
+        effects.emit(new ExchangeOutput.CallFailed(
                 call,
                 MessagingFailure.OVERLOADED,
-                mostCasts + " messages are already on their way to it over other nodes")));
+                mostCasts + " messages are already on their way to it over other nodes"));
         return false;
     }
 
-    /** A node sent a message, whether or not it is a neighbour. */
-    void received(NodeId from, MessageFrame frame) {
-        handle(new ExchangeInput.Received(from, frame));
-    }
-
     /** Another node sent a message about routes, or a packet to pass on. */
-    void received(NodeId from, NodeMessage.OfRelay of) {
+    void received(NodeId from, RelayMessage message) {
         try {
-            relays.received(from, of.message(), clock.getAsLong());
+            relays.received(from, message, clock.getAsLong());
         } catch (MalformedInputException e) {
-            outputs.accept(new NodeOutput.Violated(from, String.valueOf(e.getMessage())));
+            effects.emit(new NodeOutput.Violated(from, String.valueOf(e.getMessage())));
         }
     }
 
@@ -172,33 +177,8 @@ final class NodeExchange {
         relays.connectFailed(node, refused, detail, clock.getAsLong());
     }
 
-    void fired(NodeTimer.OfRelays timer) {
-        relays.fired(timer.timer(), clock.getAsLong());
-    }
-
-    private void carryOut(ExchangeOutput output) {
-        if (output instanceof ExchangeOutput.SendTo send) {
-            if (send.to().equals(self)) {
-                MessageFrame frame = send.frame().onHeap();
-                steps.accept(() -> exchange.handle(new ExchangeInput.Received(self, frame), clock.getAsLong()));
-            } else {
-                outputs.accept(new NodeOutput.SendOn(send.to(), send.lane(), new NodeMessage.OfExchange(send.frame())));
-            }
-        } else if (output instanceof ExchangeOutput.Schedule schedule) {
-            outputs.accept(new NodeOutput.Schedule(new NodeTimer.OfExchange(schedule.timer()), schedule.delayMillis()));
-        } else if (output instanceof ExchangeOutput.Connect connect) {
-            connect(connect.peer());
-        } else if (output instanceof ExchangeOutput.Violated violated) {
-            outputs.accept(new NodeOutput.Violated(violated.peer(), violated.detail()));
-        } else if (output instanceof ExchangeOutput.Completed completed) {
-            casts.ended(completed.call());
-            outputs.accept(new NodeOutput.OfExchange(output));
-        } else if (output instanceof ExchangeOutput.CallFailed failed) {
-            casts.ended(failed.call());
-            outputs.accept(new NodeOutput.OfExchange(output));
-        } else {
-            outputs.accept(new NodeOutput.OfExchange(output));
-        }
+    void fired(RelayTimer timer) {
+        relays.fired(timer, clock.getAsLong());
     }
 
     private void connect(NodeId node) {
@@ -227,38 +207,27 @@ final class NodeExchange {
     }
 
     private void notConnected(NodeId node, MessagingFailure failure, String detail) {
-        steps.accept(() -> exchange.handle(new ExchangeInput.ConnectFailed(node, failure, detail), clock.getAsLong()));
+        enqueue(new ExchangeInput.ConnectFailed(node, failure, detail));
     }
 
     private void carryOut(RelayOutput output) {
-        if (output instanceof RelayOutput.Pass pass) {
-            outputs.accept(new NodeOutput.SendOn(pass.to(), pass.lane(), new NodeMessage.OfRelay(pass.packet())));
-        } else if (output instanceof RelayOutput.Arrived arrived) {
-            outputs.accept(new NodeOutput.Arrived(arrived.back(), arrived.packet()));
-        } else if (output instanceof RelayOutput.SendTo send) {
-            outputs.accept(new NodeOutput.Send(send.to(), new NodeMessage.OfRelay(send.message())));
-        } else if (output instanceof RelayOutput.Connect connect) {
-            outputs.accept(new NodeOutput.Connect(connect.peer()));
-        } else if (output instanceof RelayOutput.ConnectOver connect) {
-            outputs.accept(new NodeOutput.ConnectOver(connect.peer(), connect.route(), connect.failure()));
-        } else if (output instanceof RelayOutput.Unreachable unreachable) {
+        if (output instanceof RelayOutput.Unreachable unreachable) {
             notConnected(
                     unreachable.node(),
                     MessagingFailure.UNREACHABLE,
                     "the node cannot be reached: " + unreachable.detail());
-        } else if (output instanceof RelayOutput.Abandon abandon) {
-            outputs.accept(new NodeOutput.Abandon(abandon.route()));
-        } else if (output instanceof RelayOutput.Renew renew) {
-            outputs.accept(new NodeOutput.Renew(renew.node()));
-        } else if (output instanceof RelayOutput.Schedule schedule) {
-            outputs.accept(new NodeOutput.Schedule(new NodeTimer.OfRelays(schedule.timer()), schedule.delayMillis()));
         } else if (output instanceof RelayOutput.RequestDropped) {
-            outputs.accept(new NodeOutput.Dropped(NodeOutput.Dropped.What.ROUTE_REQUEST));
+            effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.ROUTE_REQUEST));
         } else if (output instanceof RelayOutput.PacketDropped) {
-            outputs.accept(new NodeOutput.Dropped(NodeOutput.Dropped.What.PACKET));
+            effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.PACKET));
         } else {
-            throw new UnhandledCaseException(output);
+            effects.emit(output);
         }
+    }
+
+    /** Passes an input that results from an effect to the exchange, after that has returned. */
+    private void enqueue(ExchangeInput input) {
+        steps.accept(() -> exchange.handle(input, clock.getAsLong()));
     }
 
     private Optional<Member> present(NodeId node) {

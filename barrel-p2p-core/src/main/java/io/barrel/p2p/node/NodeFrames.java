@@ -2,10 +2,16 @@ package io.barrel.p2p.node;
 
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.gossip.GossipCodec;
+import io.barrel.p2p.gossip.GossipFrame;
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.membership.MembershipCodec;
+import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.messaging.MessageCodec;
+import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.relay.RelayCodec;
+import io.barrel.p2p.relay.RelayMessage;
 import io.barrel.p2p.replica.ReplicaCodec;
+import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.wire.Frame;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.Protocols;
@@ -17,25 +23,21 @@ public final class NodeFrames {
     private NodeFrames() {}
 
     /** Encodes a message. */
-    public static Frame encode(NodeMessage message) {
-        if (message instanceof NodeMessage.OfExchange exchange) {
-            return new Frame(
-                    Protocols.MESSAGE,
-                    MessageCodec.header(exchange.frame()),
-                    exchange.frame().payload(),
-                    exchange.frame().pooled());
+    public static Frame encode(ProtocolMessage message) {
+        if (message instanceof MessageFrame exchange) {
+            return new Frame(Protocols.MESSAGE, MessageCodec.header(exchange), exchange.payload(), exchange.pooled());
         }
-        if (message instanceof NodeMessage.OfMembership membership) {
-            return new Frame(Protocols.MEMBERSHIP, MembershipCodec.encode(membership.message()));
+        if (message instanceof MembershipMessage membership) {
+            return new Frame(Protocols.MEMBERSHIP, MembershipCodec.encode(membership));
         }
-        if (message instanceof NodeMessage.OfGossip gossip) {
-            return new Frame(Protocols.GOSSIP, GossipCodec.encode(gossip.frame()));
+        if (message instanceof GossipFrame gossip) {
+            return new Frame(Protocols.GOSSIP, GossipCodec.encode(gossip));
         }
-        if (message instanceof NodeMessage.OfReplica replica) {
-            return new Frame(Protocols.REPLICA, ReplicaCodec.encode(replica.frame()));
+        if (message instanceof ReplicaFrame replica) {
+            return new Frame(Protocols.REPLICA, ReplicaCodec.encode(replica));
         }
-        if (message instanceof NodeMessage.OfRelay relay) {
-            return new Frame(Protocols.RELAY, RelayCodec.encode(relay.message()));
+        if (message instanceof RelayMessage relay) {
+            return new Frame(Protocols.RELAY, RelayCodec.encode(relay));
         }
         throw new UnhandledCaseException(message);
     }
@@ -46,13 +48,13 @@ public final class NodeFrames {
      * @return empty for a protocol or kind this version does not know
      * @throws MalformedInputException if the payload is not a message of its protocol
      */
-    public static Optional<NodeMessage> decode(Frame frame) {
+    public static Optional<? extends ProtocolMessage> decode(Frame frame) {
         return switch (frame.protocol()) {
-            case Protocols.MEMBERSHIP -> MembershipCodec.decode(frame.payload()).map(NodeMessage.OfMembership::new);
-            case Protocols.GOSSIP -> GossipCodec.decode(frame.payload()).map(NodeMessage.OfGossip::new);
-            case Protocols.REPLICA -> ReplicaCodec.decode(frame.payload()).map(NodeMessage.OfReplica::new);
-            case Protocols.MESSAGE -> MessageCodec.decode(frame.payload()).map(NodeMessage.OfExchange::new);
-            case Protocols.RELAY -> RelayCodec.decode(frame.payload()).map(NodeMessage.OfRelay::new);
+            case Protocols.MEMBERSHIP -> MembershipCodec.decode(frame.payload());
+            case Protocols.GOSSIP -> GossipCodec.decode(frame.payload());
+            case Protocols.REPLICA -> ReplicaCodec.decode(frame.payload());
+            case Protocols.MESSAGE -> MessageCodec.decode(frame.payload());
+            case Protocols.RELAY -> RelayCodec.decode(frame.payload());
             default -> Optional.empty();
         };
     }

@@ -7,8 +7,11 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipInput;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.GossipOutput;
-import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.gossip.Plumtree;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.wire.NodeId;
@@ -30,7 +33,7 @@ final class NodeGossip {
     private final HyParView membership;
     private final Plumtree gossip;
     private final Origins origins;
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final Consumer<Runnable> steps;
     private final Consumer<Broadcast> news;
     private final LongSupplier clock;
@@ -46,18 +49,23 @@ final class NodeGossip {
             NodeSettings settings,
             NodePorts ports,
             HyParView membership,
-            Consumer<NodeOutput> outputs,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             Consumer<Runnable> steps,
             LongSupplier clock,
             Consumer<Broadcast> news) {
         this.self = settings.self().node();
         this.membership = membership;
-        this.outputs = outputs;
+        this.effects = effects;
         this.steps = steps;
         this.clock = clock;
         this.news = news;
-        this.gossip = new Plumtree(self, settings.gossip(), ports.random(), ports.links()::isCongested, this::carryOut);
-        this.origins = new Origins(self, gossip, settings.gossip().cacheAge(), outputs);
+        this.gossip = new Plumtree(
+                self,
+                settings.gossip(),
+                ports.random(),
+                ports.links()::isCongested,
+                effects.nested(this::frame, timer -> timer, this::carryOut));
+        this.origins = new Origins(self, gossip, settings.gossip().cacheAge(), effects::emit);
     }
 
     Plumtree tree() {
@@ -95,25 +103,17 @@ final class NodeGossip {
         }
     }
 
-    private void carryOut(GossipOutput output) {
-        if (output instanceof GossipOutput.Send send) {
-            long edge = membership.edge(send.to()).orElse(NO_EDGE);
-            outputs.accept(
-                    new NodeOutput.Send(send.to(), new NodeMessage.OfGossip(new GossipFrame(edge, send.message()))));
-        } else if (output instanceof GossipOutput.Deliver deliver) {
-            deliver(deliver.id(), deliver.broadcast());
-        } else if (output instanceof GossipOutput.Schedule schedule) {
-            outputs.accept(new NodeOutput.Schedule(new NodeTimer.OfGossip(schedule.timer()), schedule.delayMillis()));
-        } else if (output instanceof GossipOutput.Cancel cancel) {
-            outputs.accept(new NodeOutput.Cancel(new NodeTimer.OfGossip(cancel.timer())));
-        } else {
-            throw new UnhandledCaseException(output);
-        }
+    private GossipFrame frame(NodeId to, GossipMessage message) {
+        return new GossipFrame(membership.edge(to).orElse(NO_EDGE), message);
     }
 
-    private void deliver(MessageId id, Broadcast broadcast) {
+    private void carryOut(GossipOutput output) {
+        if (!(output instanceof GossipOutput.Deliver deliver)) {
+            throw new UnhandledCaseException(output);
+        }
+        Broadcast broadcast = deliver.broadcast();
         if (!broadcast.topic().startsWith(Gossip.RESERVED_PREFIX)) {
-            outputs.accept(new NodeOutput.Deliver(id, broadcast));
+            effects.emit(deliver);
         } else if (!broadcast.origin().equals(self)) {
             steps.accept(() -> news.accept(broadcast));
         }

@@ -1,11 +1,15 @@
 package io.barrel.p2p.node;
 
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.ContactsResult;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.SyncInput;
+import io.barrel.p2p.roster.RosterOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -67,7 +71,7 @@ public sealed interface NodeInput {
     record Moved(PeerAddress address) implements NodeInput {}
 
     /** A message of a peer to which a link is up. */
-    record Received(Peer from, NodeMessage message) implements NodeInput {}
+    record Received(Peer from, ProtocolMessage message) implements NodeInput {}
 
     /**
      * The application publishes a broadcast.
@@ -85,7 +89,7 @@ public sealed interface NodeInput {
     }
 
     /**
-     * This node gives commands to its replicated parts. Each leads to one {@link NodeOutput.Answered}, before the call
+     * This node gives commands to its replicated parts. Each leads to one {@link PartOutput.Answered}, before the call
      * returns. What a part writes for several is broadcast together.
      */
     record Told(List<Command> commands) implements NodeInput {
@@ -120,7 +124,7 @@ public sealed interface NodeInput {
     /** An operator lifted the revocations of a node. */
     record Lifted(NodeId node) implements NodeInput {}
 
-    /** A {@link NodeOutput.Probe} ended. If it reached the node, {@link Linked} came before. */
+    /** A {@link RosterOutput.Probe} ended. If it reached the node, {@link Linked} came before. */
     record ProbeEnded(NodeId peer, boolean reached) implements NodeInput {}
 
     /**
@@ -138,5 +142,5 @@ public sealed interface NodeInput {
     record Seek() implements NodeInput {}
 
     /** A timer fired. */
-    record TimerFired(NodeTimer timer) implements NodeInput {}
+    record TimerFired(ProtocolTimer timer) implements NodeInput {}
 }

@@ -7,11 +7,23 @@ import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipInput;
+import io.barrel.p2p.gossip.GossipTimer;
 import io.barrel.p2p.gossip.Plumtree;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.MembershipInput;
+import io.barrel.p2p.membership.MembershipMessage;
+import io.barrel.p2p.membership.MembershipTimer;
 import io.barrel.p2p.messaging.ExchangeInput;
+import io.barrel.p2p.messaging.ExchangeTimer;
+import io.barrel.p2p.messaging.MessageFrame;
+import io.barrel.p2p.relay.RelayMessage;
+import io.barrel.p2p.relay.RelayTimer;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaFrame;
@@ -30,7 +42,6 @@ import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The protocols of one node, connected with each other: HyParView tells Plumtree and the roster who the neighbours are,
@@ -39,12 +50,12 @@ import java.util.function.Consumer;
  *
  * <p>The machines never call each other: what one asks of another waits until it has returned.
  *
- * <p>Not safe for use by several threads, and not re-entrant: the consumer must not call {@link #handle}.
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
  */
 public final class NodeMachine {
 
     private final NodeId self;
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final NodeOverlay overlay;
     private final NodeGossip gossip;
     private final NodeTime time;
@@ -64,31 +75,32 @@ public final class NodeMachine {
      *
      * @param settings the identity of the node and the parameters of its machines
      * @param ports what the machines need to know of their surroundings
-     * @param outputs receives the actions to carry out, in order, before {@link #handle} returns
+     * @param effects through which it acts
      */
-    public NodeMachine(NodeSettings settings, NodePorts ports, Consumer<NodeOutput> outputs) {
+    public NodeMachine(
+            NodeSettings settings, NodePorts ports, Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
         this.self = settings.self().node();
-        this.outputs = outputs;
-        this.overlay = new NodeOverlay(settings, ports, outputs, steps::add, () -> now, this::onEvent);
+        this.effects = effects;
+        this.overlay = new NodeOverlay(settings, ports, effects, steps::add, () -> now, this::onEvent);
         this.gossip =
-                new NodeGossip(settings, ports, overlay.membership(), outputs, steps::add, () -> now, this::onNews);
-        this.time = new NodeTime(settings, ports, outputs);
+                new NodeGossip(settings, ports, overlay.membership(), effects, steps::add, () -> now, this::onNews);
+        this.time = new NodeTime(settings, ports, effects::emit);
         this.roster =
-                new NodeRoster(settings, ports, time, outputs, gossip::publish, steps::add, () -> now, this::carryOut);
-        this.farewell = new Farewell(gossip.tree(), roster.roster(), ports.random(), outputs);
+                new NodeRoster(settings, ports, time, effects, gossip::publish, steps::add, () -> now, this::carryOut);
+        this.farewell = new Farewell(gossip.tree(), roster.roster(), ports.random(), effects);
         this.parts = new ReplicatedParts(
                 settings,
                 ports,
                 time,
                 roster.roster(),
-                outputs,
+                effects,
                 gossip::publish,
                 steps::add,
                 () -> now,
                 this::carryOut,
                 () -> overlay.membership().activeCount() > 0,
                 this::handedOver);
-        this.handOver = new HandOver(self, parts, ports.links(), outputs);
+        this.handOver = new HandOver(self, parts, ports.links(), effects);
         this.presence = new Presence(overlay, gossip, roster, parts, farewell, handOver, steps::add, () -> now);
         this.exchange = new NodeExchange(
                 settings,
@@ -96,7 +108,7 @@ public final class NodeMachine {
                 time,
                 roster.roster().view(),
                 overlay.membership()::engaged,
-                outputs,
+                effects,
                 steps::add,
                 () -> now);
         this.links = new LinkChanges(overlay, gossip, roster, parts, exchange, steps, () -> now);
@@ -254,20 +266,20 @@ public final class NodeMachine {
         }
     }
 
-    private void onTimer(NodeTimer timer) {
-        if (timer instanceof NodeTimer.OfMembership of) {
-            overlay.handle(new MembershipInput.TimerFired(of.timer()));
-        } else if (timer instanceof NodeTimer.OfGossip of) {
-            gossip.handle(new GossipInput.TimerFired(of.timer()));
-        } else if (timer instanceof NodeTimer.OfExchange of) {
-            exchange.handle(new ExchangeInput.TimerFired(of.timer()));
-        } else if (timer instanceof NodeTimer.OfRoster of) {
-            roster.tell(new RosterInput.TimerFired(of.timer()));
+    private void onTimer(ProtocolTimer timer) {
+        if (timer instanceof MembershipTimer of) {
+            overlay.handle(new MembershipInput.TimerFired(of));
+        } else if (timer instanceof GossipTimer of) {
+            gossip.handle(new GossipInput.TimerFired(of));
+        } else if (timer instanceof ExchangeTimer of) {
+            exchange.handle(new ExchangeInput.TimerFired(of));
+        } else if (timer instanceof RosterTimer of) {
+            roster.tell(new RosterInput.TimerFired(of));
         } else if (timer instanceof NodeTimer.OfPart of) {
             parts.fired(of, now);
         } else if (timer instanceof NodeTimer.WakePart of) {
             parts.woken(of, now);
-        } else if (timer instanceof NodeTimer.OfRelays of) {
+        } else if (timer instanceof RelayTimer of) {
             exchange.fired(of);
         } else if (timer instanceof NodeTimer.HandOver) {
             handOver.tick(now);
@@ -278,16 +290,16 @@ public final class NodeMachine {
         }
     }
 
-    private void onReceived(Peer from, NodeMessage message) {
-        if (message instanceof NodeMessage.OfExchange of) {
-            exchange.received(from.node(), of.frame());
-        } else if (message instanceof NodeMessage.OfMembership of) {
-            overlay.handle(new MembershipInput.Received(from, of.message()));
-        } else if (message instanceof NodeMessage.OfGossip of) {
-            gossip.received(from.node(), of.frame());
-        } else if (message instanceof NodeMessage.OfReplica of) {
-            onReplica(from.node(), of.frame());
-        } else if (message instanceof NodeMessage.OfRelay of) {
+    private void onReceived(Peer from, ProtocolMessage message) {
+        if (message instanceof MessageFrame of) {
+            exchange.handle(new ExchangeInput.Received(from.node(), of));
+        } else if (message instanceof MembershipMessage of) {
+            overlay.handle(new MembershipInput.Received(from, of));
+        } else if (message instanceof GossipFrame of) {
+            gossip.received(from.node(), of);
+        } else if (message instanceof ReplicaFrame of) {
+            onReplica(from.node(), of);
+        } else if (message instanceof RelayMessage of) {
             exchange.received(from.node(), of);
         } else {
             throw new UnhandledCaseException(message);
@@ -316,7 +328,7 @@ public final class NodeMachine {
                 parts.delivered(broadcast, now);
             }
         } catch (MalformedInputException e) {
-            outputs.accept(new NodeOutput.Refused(
+            effects.emit(new NodeOutput.Refused(
                     broadcast.origin(),
                     "a broadcast to " + broadcast.topic() + ": " + e.getMessage(),
                     Refusal.MALFORMED));
@@ -334,11 +346,11 @@ public final class NodeMachine {
             overlay.tell(refused);
             parts.tell(new PartInput.MemberChanged(node), now);
         }
-        outputs.accept(new NodeOutput.Revoked(node));
+        effects.emit(new NodeOutput.Revoked(node));
     }
 
     private void onEvent(NodeEvent event) {
-        outputs.accept(new NodeOutput.Emit(event));
+        effects.emit(new NodeOutput.Emit(event));
         if (event instanceof PeerUp up) {
             links.neighborUp(up);
         } else if (event instanceof PeerDown down) {
@@ -359,7 +371,7 @@ public final class NodeMachine {
             parts.tell(new PartInput.KeepTombstones(keep.keep()), now);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             time.adopt(adopt.incarnation());
-            outputs.accept(new NodeOutput.AdoptIncarnation(adopt.incarnation()));
+            effects.emit(adopt);
             parts.tell(new PartInput.Reincarnated(adopt.incarnation(), false), now);
         } else {
             throw new UnhandledCaseException(output);
@@ -371,7 +383,7 @@ public final class NodeMachine {
             if (emit.event() instanceof NodeRevoked revoked) {
                 onRevoked(revoked.node());
             }
-            outputs.accept(new NodeOutput.Emit(emit.event()));
+            effects.emit(new NodeOutput.Emit(emit.event()));
         } else if (output instanceof PartOutput.KnownLater known) {
             roster.tell(new RosterInput.KnownLater(known.incarnation()));
         } else {
@@ -380,7 +392,7 @@ public final class NodeMachine {
     }
 
     private void onMemberEvent(NodeEvent event) {
-        outputs.accept(new NodeOutput.Emit(event));
+        effects.emit(new NodeOutput.Emit(event));
         if (event instanceof MemberDown down && down.left()) {
             overlay.tell(new MembershipInput.Left(down.node()));
             steps.add(() -> farewell.proceed(now));

@@ -1,7 +1,10 @@
 package io.barrel.p2p.node;
 
-import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipOutput;
@@ -15,7 +18,7 @@ import java.util.function.LongSupplier;
 final class NodeOverlay {
 
     private final HyParView membership;
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final Consumer<Runnable> steps;
     private final LongSupplier clock;
     private final Consumer<P2pEvent> events;
@@ -30,11 +33,11 @@ final class NodeOverlay {
     NodeOverlay(
             NodeSettings settings,
             NodePorts ports,
-            Consumer<NodeOutput> outputs,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             Consumer<Runnable> steps,
             LongSupplier clock,
             Consumer<P2pEvent> events) {
-        this.outputs = outputs;
+        this.effects = effects;
         this.steps = steps;
         this.clock = clock;
         this.events = events;
@@ -44,7 +47,7 @@ final class NodeOverlay {
                 ports.membershipRandom(),
                 ports.proximity(),
                 ports.revocations()::node,
-                this::carryOut);
+                effects.nested(this::carryOut));
     }
 
     HyParView membership() {
@@ -66,23 +69,10 @@ final class NodeOverlay {
     }
 
     private void carryOut(MembershipOutput output) {
-        if (output instanceof MembershipOutput.Send send) {
-            outputs.accept(new NodeOutput.Send(send.to(), new NodeMessage.OfMembership(send.message())));
-        } else if (output instanceof MembershipOutput.Connect connect) {
-            outputs.accept(new NodeOutput.Connect(connect.peer()));
-        } else if (output instanceof MembershipOutput.SeekContact) {
-            outputs.accept(new NodeOutput.SeekContact());
-        } else if (output instanceof MembershipOutput.SeekStranger) {
-            outputs.accept(new NodeOutput.SeekStranger());
-        } else if (output instanceof MembershipOutput.Schedule schedule) {
-            outputs.accept(
-                    new NodeOutput.Schedule(new NodeTimer.OfMembership(schedule.timer()), schedule.delayMillis()));
-        } else if (output instanceof MembershipOutput.Cancel cancel) {
-            outputs.accept(new NodeOutput.Cancel(new NodeTimer.OfMembership(cancel.timer())));
-        } else if (output instanceof MembershipOutput.Emit emit) {
+        if (output instanceof MembershipOutput.Emit emit) {
             events.accept(emit.event());
         } else {
-            throw new UnhandledCaseException(output);
+            effects.emit(output);
         }
     }
 }

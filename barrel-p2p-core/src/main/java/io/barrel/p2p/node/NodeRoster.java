@@ -1,6 +1,10 @@
 package io.barrel.p2p.node;
 
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.roster.RosterCodec;
 import io.barrel.p2p.roster.RosterInput;
@@ -21,8 +25,8 @@ final class NodeRoster {
     static final String ROSTER = Gossip.RESERVED_PREFIX + "roster";
 
     private final RosterReplica roster;
-    private final NodeTime time;
-    private final Consumer<NodeOutput> outputs;
+
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final BiConsumer<String, ByteBuffer> publish;
     private final Consumer<Runnable> steps;
     private final LongSupplier clock;
@@ -41,7 +45,7 @@ final class NodeRoster {
             NodeSettings settings,
             NodePorts ports,
             NodeTime time,
-            Consumer<NodeOutput> outputs,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             BiConsumer<String, ByteBuffer> publish,
             Consumer<Runnable> steps,
             LongSupplier clock,
@@ -49,8 +53,8 @@ final class NodeRoster {
         this.takesPart = settings.withRoster();
         this.steps = steps;
         this.clock = clock;
-        this.time = time;
-        this.outputs = outputs;
+
+        this.effects = effects;
         this.publish = publish;
         this.others = others;
         this.roster = new RosterReplica(
@@ -62,7 +66,10 @@ final class NodeRoster {
                 ports.links(),
                 time::millis,
                 ports.random(),
-                this::carryOut);
+                effects.nested(
+                        (to, message) -> new ReplicaFrame(ROSTER, message, time.wallMillis()),
+                        timer -> timer,
+                        this::carryOut));
     }
 
     RosterReplica roster() {
@@ -86,17 +93,10 @@ final class NodeRoster {
     private void carryOut(RosterOutput output) {
         if (output instanceof RosterOutput.Broadcast broadcast) {
             publish.accept(ROSTER, RosterCodec.encode(broadcast.broadcast()));
-        } else if (output instanceof RosterOutput.SendTo send) {
-            outputs.accept(new NodeOutput.Send(
-                    send.to(), new NodeMessage.OfReplica(new ReplicaFrame(ROSTER, send.message(), time.wallMillis()))));
-        } else if (output instanceof RosterOutput.Schedule schedule) {
-            outputs.accept(new NodeOutput.Schedule(new NodeTimer.OfRoster(schedule.timer()), schedule.delayMillis()));
-        } else if (output instanceof RosterOutput.Cancel cancel) {
-            outputs.accept(new NodeOutput.Cancel(new NodeTimer.OfRoster(cancel.timer())));
-        } else if (output instanceof RosterOutput.Probe probe) {
-            outputs.accept(new NodeOutput.Probe(probe.peer(), probe.lasting()));
+        } else if (output instanceof RosterOutput.Probe) {
+            effects.emit(output);
         } else if (output instanceof RosterOutput.Refused refused) {
-            outputs.accept(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
         }

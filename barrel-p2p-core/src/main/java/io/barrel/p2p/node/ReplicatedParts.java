@@ -7,6 +7,10 @@ import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.leader.LeaderEvents;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.map.MapsReplica;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.BroadcastCoalescer;
@@ -17,9 +21,11 @@ import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaCodec;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.replica.SyncInput;
@@ -54,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplicatedParts {
 
     private final Map<String, ReplicatedPart> parts = new LinkedHashMap<>();
-    private final Consumer<NodeOutput> outputs;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final BiConsumer<String, ByteBuffer> publish;
     private final Consumer<Runnable> steps;
     private final Consumer<PartOutput> others;
@@ -86,7 +92,7 @@ final class ReplicatedParts {
             NodePorts ports,
             NodeTime time,
             RosterReplica roster,
-            Consumer<NodeOutput> outputs,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             BiConsumer<String, ByteBuffer> publish,
             Consumer<Runnable> steps,
             LongSupplier clock,
@@ -94,7 +100,7 @@ final class ReplicatedParts {
             BooleanSupplier hasNeighbours,
             BiConsumer<String, SyncOutput.HandedOver> handedOver) {
         this.handedOver = handedOver;
-        this.outputs = outputs;
+        this.effects = effects;
         this.publish = publish;
         this.steps = steps;
         this.others = others;
@@ -185,8 +191,12 @@ final class ReplicatedParts {
         refusesWrites = true;
     }
 
-    private Consumer<PartOutput> to(String name) {
-        return output -> carryOut(name, output);
+    /** The effects of a part: its messages and timers carry its name. */
+    private Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> to(String name) {
+        return effects.nested(
+                (to, sent) -> new ReplicaFrame(name, sent.message(), 0, sent.state()),
+                timer -> new NodeTimer.OfPart(name, timer),
+                output -> carryOut(name, output));
     }
 
     /** The state of a node in the roster; null if it has none or is revoked. */
@@ -279,7 +289,7 @@ final class ReplicatedParts {
 
     private void answer(Command command, Answer answer) {
         unanswered = null;
-        outputs.accept(new NodeOutput.Answered(command, answer));
+        effects.emit(new PartOutput.Answered(command, answer));
     }
 
     /** A message of a neighbour arrived. Ignored if this node does not have that part. */
@@ -331,36 +341,28 @@ final class ReplicatedParts {
             if (!isOnlyCopy(name)) {
                 publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
             }
-        } else if (output instanceof ReplicaOutput.SendTo send) {
-            outputs.accept(new NodeOutput.Send(
-                    send.to(), new NodeMessage.OfReplica(new ReplicaFrame(name, send.message(), 0, send.state()))));
-        } else if (output instanceof ReplicaOutput.Schedule schedule) {
-            outputs.accept(
-                    new NodeOutput.Schedule(new NodeTimer.OfPart(name, schedule.timer()), schedule.delayMillis()));
-        } else if (output instanceof ReplicaOutput.Cancel cancel) {
-            outputs.accept(new NodeOutput.Cancel(new NodeTimer.OfPart(name, cancel.timer())));
         } else if (output instanceof ReplicaOutput.Keep keep) {
-            outputs.accept(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+            effects.emit(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
         } else if (output instanceof SyncOutput.TryContacts) {
-            outputs.accept(new NodeOutput.TryContacts());
+            effects.emit(output);
         } else if (output instanceof SyncOutput.HandedOver answer) {
             steps.accept(() -> handedOver.accept(name, answer));
         } else if (output instanceof SyncOutput of) {
-            outputs.accept(new NodeOutput.OfSync(name, of));
+            effects.emit(new NodeOutput.OfSync(name, of));
         } else if (output instanceof PartOutput.Wake wake) {
-            outputs.accept(new NodeOutput.Schedule(new NodeTimer.WakePart(name), wake.delayMillis()));
+            effects.schedule(new NodeTimer.WakePart(name), wake.delayMillis());
         } else if (output instanceof PartOutput.Notify notify) {
             PartInput notified = new PartInput.Notified(notify.notice());
             parts.keySet().stream()
                     .filter(other -> !other.equals(name))
                     .forEach(other -> tell(other, notified, clock.getAsLong()));
-            outputs.accept(new NodeOutput.Notify(notify.notice()));
+            effects.emit(notify);
         } else if (output instanceof PartOutput.Order order) {
             tell(order.command(), clock.getAsLong());
         } else if (output instanceof PartOutput.Answered answered) {
             answer(answered.command(), answered.answer());
         } else if (output instanceof PartOutput.Refused refused) {
-            outputs.accept(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
         }

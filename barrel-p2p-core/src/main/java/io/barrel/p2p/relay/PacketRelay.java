@@ -1,5 +1,6 @@
 package io.barrel.p2p.relay;
 
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
@@ -19,7 +20,7 @@ final class PacketRelay {
 
     private final NodeId self;
     private final RelayPorts ports;
-    private final Consumer<RelayOutput> outputs;
+    private final Effects<RelayMessage, RelayTimer, RelayOutput> effects;
     private final Consumer<Route> broken;
     private final Map<NodeId, Long> lastPassed = new HashMap<>();
     private long now;
@@ -30,10 +31,14 @@ final class PacketRelay {
      *
      * @param broken called with a route of this node that does not work any more
      */
-    PacketRelay(NodeId self, RelayPorts ports, Consumer<RelayOutput> outputs, Consumer<Route> broken) {
+    PacketRelay(
+            NodeId self,
+            RelayPorts ports,
+            Effects<RelayMessage, RelayTimer, RelayOutput> effects,
+            Consumer<Route> broken) {
         this.self = self;
         this.ports = ports;
-        this.outputs = outputs;
+        this.effects = effects;
         this.broken = broken;
     }
 
@@ -56,7 +61,7 @@ final class PacketRelay {
         int position = packet.position();
         check(route, position, position - 1, from);
         if (position == route.nodes().size() - 1) {
-            outputs.accept(new RelayOutput.Arrived(route.reversed(), packet.packet()));
+            effects.emit(new RelayOutput.Arrived(route.reversed(), packet.packet()));
         } else if (pass(new RelayMessage.Packet(route, position + 1, packet.packet()))) {
             used(from);
         } else {
@@ -92,7 +97,7 @@ final class PacketRelay {
     private boolean pass(RelayMessage.Packet packet) {
         NodeId next = packet.route().nodes().get(packet.position());
         if (!ports.isLinked(next)) {
-            outputs.accept(new RelayOutput.PacketDropped());
+            effects.emit(new RelayOutput.PacketDropped());
             return false;
         }
         int lane = Math.floorMod(
@@ -101,9 +106,9 @@ final class PacketRelay {
                 ports.lanes());
         if (ports.hasRoom(next, lane)) {
             used(next);
-            outputs.accept(new RelayOutput.Pass(next, lane, packet));
+            effects.send(next, lane, packet);
         } else {
-            outputs.accept(new RelayOutput.PacketDropped());
+            effects.emit(new RelayOutput.PacketDropped());
         }
         return true;
     }
@@ -111,7 +116,7 @@ final class PacketRelay {
     private void tellLost(RelayMessage.Lost lost) {
         NodeId before = lost.route().nodes().get(lost.position());
         if (ports.isLinked(before)) {
-            outputs.accept(new RelayOutput.SendTo(before, lost));
+            effects.send(before, lost);
         }
     }
 

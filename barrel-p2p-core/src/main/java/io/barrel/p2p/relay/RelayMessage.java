@@ -1,12 +1,13 @@
 package io.barrel.p2p.relay;
 
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
 import java.util.List;
 
 /** The messages of nodes about routes (docs/protocol.md, Relays). */
-public sealed interface RelayMessage {
+public sealed interface RelayMessage extends ProtocolMessage {
 
     /**
      * Asks for a route to a node.

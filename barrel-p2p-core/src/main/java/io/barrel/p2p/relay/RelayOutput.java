@@ -1,5 +1,6 @@
 package io.barrel.p2p.relay;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.Route;
@@ -7,16 +8,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An action that {@link Relays} ask for. */
-public sealed interface RelayOutput {
-
-    /** Send a message to another node. */
-    record SendTo(NodeId to, RelayMessage message) implements RelayOutput {}
-
-    /** Pass a packet on, on a lane of the link to the next node. */
-    record Pass(NodeId to, int lane, RelayMessage.Packet packet) implements RelayOutput {}
-
-    /** Link to a node; answered by {@link Relays#linked} or {@link Relays#connectFailed}. */
-    record Connect(Peer peer) implements RelayOutput {}
+public sealed interface RelayOutput extends ProtocolOutput {
 
     /**
      * Link to a node over other nodes.
@@ -46,7 +38,4 @@ public sealed interface RelayOutput {
 
     /** A packet was not passed on. */
     record PacketDropped() implements RelayOutput {}
-
-    /** Set a timer, unless it is set. */
-    record Schedule(RelayTimer timer, long delayMillis) implements RelayOutput {}
 }

@@ -1,10 +1,9 @@
 package io.barrel.p2p.relay;
 
-/** A timer of {@link Relays}, as a value; each is set once at most. */
-public sealed interface RelayTimer {
+import io.barrel.p2p.machine.ProtocolTimer;
 
-    /** One of the router. */
-    record OfRouter(RouterTimer timer) implements RelayTimer {}
+/** A timer of {@link Relays}, as a value; each is set once at most. */
+public sealed interface RelayTimer extends ProtocolTimer permits RouterTimer, RelayTimer.Renew {
 
     /** Time to try whether a direct connection works now. */
     record Renew() implements RelayTimer {}

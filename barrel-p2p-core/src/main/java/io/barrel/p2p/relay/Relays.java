@@ -1,6 +1,7 @@
 package io.barrel.p2p.relay;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -13,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  * Links to any member (docs/protocol.md, Relays): directly, or over other nodes until a direct dial succeeds. Also passes
  * on packets of other nodes.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: the consumer must not call it.
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not call it.
  */
 public final class Relays {
 
     private final RelayConfig config;
     private final RelayPorts ports;
-    private final Consumer<RelayOutput> outputs;
+    private final Effects<RelayMessage, RelayTimer, RelayOutput> effects;
     private final Router router;
     private final PacketRelay packets;
     private final Map<NodeId, Attempt> attempts = new HashMap<>();
@@ -57,15 +57,19 @@ public final class Relays {
     /**
      * Creates it without links over other nodes.
      *
-     * @param outputs takes what is to be done, in order, before the call returns
+     * @param effects through which it acts
      */
     public Relays(
-            NodeId self, RelayConfig config, RelayPorts ports, RandomGenerator random, Consumer<RelayOutput> outputs) {
+            NodeId self,
+            RelayConfig config,
+            RelayPorts ports,
+            RandomGenerator random,
+            Effects<RelayMessage, RelayTimer, RelayOutput> effects) {
         this.config = config;
         this.ports = ports;
-        this.outputs = outputs;
-        this.router = new Router(self, config, ports, random, this::carryOut);
-        this.packets = new PacketRelay(self, ports, outputs, this::broken);
+        this.effects = effects;
+        this.router = new Router(self, config, ports, random, effects.nested(this::carryOut));
+        this.packets = new PacketRelay(self, ports, effects, this::broken);
     }
 
     /** Whether a node is linked over others. */
@@ -90,13 +94,13 @@ public final class Relays {
         if (known.isPresent()) {
             connectOver(attempt, known.get(), null);
         } else {
-            outputs.accept(new RelayOutput.Connect(peer));
+            effects.connect(peer);
         }
     }
 
     private void connectOver(Attempt attempt, Route route, @Nullable String failure) {
         attempt.over = route;
-        outputs.accept(new RelayOutput.ConnectOver(attempt.peer, route, failure));
+        effects.emit(new RelayOutput.ConnectOver(attempt.peer, route, failure));
     }
 
     /**
@@ -135,7 +139,7 @@ public final class Relays {
             feed(new RouterInput.Broken(attempt.over));
             attempt.over = null;
             if (attempt.failure == null) {
-                outputs.accept(new RelayOutput.Connect(attempt.peer));
+                effects.connect(attempt.peer);
             } else {
                 giveUp(node, attempt.failure);
             }
@@ -147,7 +151,7 @@ public final class Relays {
 
     private void giveUp(NodeId node, String detail) {
         attempts.remove(node);
-        outputs.accept(new RelayOutput.Unreachable(node, detail));
+        effects.emit(new RelayOutput.Unreachable(node, detail));
     }
 
     /** A node is not linked any more. Links that went over it look for another route. */
@@ -164,7 +168,7 @@ public final class Relays {
     private void broken(Route route) {
         feed(new RouterInput.Broken(route));
         if (route.equals(relayed.get(route.target()))) {
-            outputs.accept(new RelayOutput.Abandon(route));
+            effects.emit(new RelayOutput.Abandon(route));
         }
     }
 
@@ -197,11 +201,11 @@ public final class Relays {
     /** A timer fired. */
     public void fired(RelayTimer timer, long when) {
         now = when;
-        if (timer instanceof RelayTimer.OfRouter of) {
-            feed(new RouterInput.TimerFired(of.timer()));
+        if (timer instanceof RouterTimer of) {
+            feed(new RouterInput.TimerFired(of));
         } else {
             renewing = false;
-            relayed.keySet().forEach(node -> outputs.accept(new RelayOutput.Renew(node)));
+            relayed.keySet().forEach(node -> effects.emit(new RelayOutput.Renew(node)));
             renewLater();
         }
     }
@@ -209,8 +213,7 @@ public final class Relays {
     private void renewLater() {
         if (!renewing && !relayed.isEmpty()) {
             renewing = true;
-            outputs.accept(new RelayOutput.Schedule(
-                    new RelayTimer.Renew(), config.cacheSweepPeriod().toMillis()));
+            effects.schedule(new RelayTimer.Renew(), config.cacheSweepPeriod().toMillis());
         }
     }
 
@@ -231,18 +234,14 @@ public final class Relays {
     }
 
     private void carryOut(RouterOutput output) {
-        if (output instanceof RouterOutput.SendTo send) {
-            outputs.accept(new RelayOutput.SendTo(send.to(), send.message()));
-        } else if (output instanceof RouterOutput.Connect connect) {
+        if (output instanceof RouterOutput.LinkNeeded connect) {
             connectFor(connect.node());
         } else if (output instanceof RouterOutput.Found found) {
             found(found.route());
         } else if (output instanceof RouterOutput.NotFound notFound) {
             notFound(notFound.target());
         } else if (output instanceof RouterOutput.Dropped) {
-            outputs.accept(new RelayOutput.RequestDropped());
-        } else if (output instanceof RouterOutput.Schedule schedule) {
-            outputs.accept(new RelayOutput.Schedule(new RelayTimer.OfRouter(schedule.timer()), schedule.delayMillis()));
+            effects.emit(new RelayOutput.RequestDropped());
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -266,7 +265,7 @@ public final class Relays {
     private void connectFor(NodeId node) {
         Optional<Peer> member = ports.member(node);
         if (member.isPresent()) {
-            outputs.accept(new RelayOutput.Connect(member.get()));
+            effects.connect(member.get());
         } else {
             feed(new RouterInput.Connected(node, false));
         }

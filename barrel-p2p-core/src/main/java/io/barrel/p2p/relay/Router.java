@@ -1,6 +1,7 @@
 package io.barrel.p2p.relay;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * neighbours. Each of them tries to reach the target itself, and passes the request to one of its neighbours if it cannot.
  * Nodes that answer keep no state.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: the consumer must not
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not
  * call {@link #handle}.
  */
 public final class Router {
@@ -37,7 +37,7 @@ public final class Router {
     private final RelayConfig config;
     private final RouterPorts ports;
     private final RandomGenerator random;
-    private final Consumer<RouterOutput> outputs;
+    private final Effects<RelayMessage, RouterTimer, RouterOutput> effects;
     private final RouteCache cache;
     private final Map<NodeId, Search> searches = new LinkedHashMap<>();
     private final Map<NodeId, List<Inquiry>> inquiries = new LinkedHashMap<>();
@@ -64,19 +64,19 @@ public final class Router {
     /**
      * A router that knows no route.
      *
-     * @param outputs takes what is to be done, in order, within {@link #handle}
+     * @param effects through which it acts
      */
     public Router(
             NodeId self,
             RelayConfig config,
             RouterPorts ports,
             RandomGenerator random,
-            Consumer<RouterOutput> outputs) {
+            Effects<RelayMessage, RouterTimer, RouterOutput> effects) {
         this.self = self;
         this.config = config;
         this.ports = ports;
         this.random = random;
-        this.outputs = outputs;
+        this.effects = effects;
         this.cache = new RouteCache(config.cacheSweepPeriod().toMillis());
     }
 
@@ -122,7 +122,7 @@ public final class Router {
         }
         List<NodeId> asked = some(ASKED, List.of(self, target));
         if (asked.isEmpty() || searches.size() >= config.maxInFlight()) {
-            outputs.accept(new RouterOutput.NotFound(target));
+            effects.emit(new RouterOutput.NotFound(target));
             return;
         }
         Search search = new Search(random.nextLong(), asked.size(), now + PATIENCE);
@@ -159,14 +159,14 @@ public final class Router {
         } else if (ports.isLinked(request.target())) {
             answer(from, request, true);
         } else if (inFlight >= config.maxInFlight()) {
-            outputs.accept(new RouterOutput.Dropped(from));
+            effects.emit(new RouterOutput.Dropped(from));
             answer(from, request, false);
         } else {
             inFlight++;
             List<Inquiry> others = inquiries.get(request.target());
             if (others == null) {
                 inquiries.put(request.target(), new ArrayList<>(List.of(new Inquiry(from, request))));
-                outputs.accept(new RouterOutput.Connect(request.target()));
+                effects.emit(new RouterOutput.LinkNeeded(request.target()));
             } else {
                 others.add(new Inquiry(from, request));
             }
@@ -231,7 +231,7 @@ public final class Router {
                 searches.remove(route.target());
                 cache.put(route, now);
                 schedule(RouterTimer.SWEEP, config.cacheSweepPeriod().toMillis());
-                outputs.accept(new RouterOutput.Found(route));
+                effects.emit(new RouterOutput.Found(route));
             }
         } else {
             List<NodeId> failed = new ArrayList<>();
@@ -246,7 +246,7 @@ public final class Router {
 
     private void giveUp(NodeId target) {
         searches.remove(target);
-        outputs.accept(new RouterOutput.NotFound(target));
+        effects.emit(new RouterOutput.NotFound(target));
     }
 
     private void onTimer(RouterTimer timer) {
@@ -280,11 +280,11 @@ public final class Router {
 
     private void schedule(RouterTimer timer, long delayMillis) {
         if (set.add(timer)) {
-            outputs.accept(new RouterOutput.Schedule(timer, delayMillis));
+            effects.schedule(timer, delayMillis);
         }
     }
 
     private void tell(NodeId to, RelayMessage message) {
-        outputs.accept(new RouterOutput.SendTo(to, message));
+        effects.send(to, message);
     }
 }

@@ -1,16 +1,14 @@
 package io.barrel.p2p.relay;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
 
 /** An action that a {@link Router} asks for. */
-public sealed interface RouterOutput {
-
-    /** Send a message to another node. */
-    record SendTo(NodeId to, RelayMessage message) implements RouterOutput {}
+public sealed interface RouterOutput extends ProtocolOutput {
 
     /** Link to a node directly, not over others; answered by {@code Connected}. */
-    record Connect(NodeId node) implements RouterOutput {}
+    record LinkNeeded(NodeId node) implements RouterOutput {}
 
     /** A route was found. */
     record Found(Route route) implements RouterOutput {}
@@ -20,7 +18,4 @@ public sealed interface RouterOutput {
 
     /** A request of another node was not handled, because too many are. */
     record Dropped(NodeId from) implements RouterOutput {}
-
-    /** Set a timer, unless it is set. */
-    record Schedule(RouterTimer timer, long delayMillis) implements RouterOutput {}
 }

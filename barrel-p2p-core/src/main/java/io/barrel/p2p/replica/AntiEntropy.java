@@ -1,6 +1,7 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.ReplicaMessage.Compare;
 import io.barrel.p2p.replica.ReplicaMessage.Differences;
 import io.barrel.p2p.replica.ReplicaMessage.Entries;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class AntiEntropy {
     private final Store store;
     private SyncListener listener = SyncListener.NONE;
     private final RandomGenerator random;
-    private final Consumer<ReplicaOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private final List<NodeId> neighbours = new ArrayList<>();
     private final Set<NodeId> waiting = new LinkedHashSet<>();
     private @Nullable SyncSession current;
@@ -59,11 +59,15 @@ final class AntiEntropy {
     private long received;
     private long unexpected;
 
-    AntiEntropy(ReplicaConfig config, Store store, RandomGenerator random, Consumer<ReplicaOutput> outputs) {
+    AntiEntropy(
+            ReplicaConfig config,
+            Store store,
+            RandomGenerator random,
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
         this.periodMillis = config.antiEntropyPeriod().toMillis();
         this.store = store;
         this.random = random;
-        this.outputs = outputs;
+        this.effects = effects;
     }
 
     void listen(SyncListener newListener) {
@@ -120,7 +124,7 @@ final class AntiEntropy {
     void neighborDown(NodeId peer, long now) {
         waiting.remove(peer);
         if (neighbours.remove(peer) && neighbours.isEmpty()) {
-            outputs.accept(new ReplicaOutput.Cancel(new ReplicaTimer.AntiEntropy()));
+            effects.cancel(new ReplicaTimer.AntiEntropy());
         }
         if (current != null && current.peer().equals(peer)) {
             end(now);
@@ -139,7 +143,7 @@ final class AntiEntropy {
 
     private void schedulePeriod() {
         long delay = periodMillis * 3 / 4 + random.nextLong(periodMillis / 2 + 1);
-        outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.AntiEntropy(), delay));
+        effects.schedule(new ReplicaTimer.AntiEntropy(), delay);
     }
 
     private void start(NodeId peer, long now) {
@@ -166,7 +170,7 @@ final class AntiEntropy {
     }
 
     private void scheduleTimeout(long delayMillis) {
-        outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.SessionTimeout(), delayMillis));
+        effects.schedule(new ReplicaTimer.SessionTimeout(), delayMillis);
     }
 
     private void proceed(SyncSession session, @Nullable CopyState told, long now) {
@@ -200,7 +204,7 @@ final class AntiEntropy {
     /** Ends the comparison and begins the next one that waits. */
     private void end(long now) {
         current = null;
-        outputs.accept(new ReplicaOutput.Cancel(new ReplicaTimer.SessionTimeout()));
+        effects.cancel(new ReplicaTimer.SessionTimeout());
         startWaiting(now);
     }
 
@@ -308,8 +312,7 @@ final class AntiEntropy {
         // Neighbours can only learn of it by comparing, and the next comparison with them may be far off.
         tellers.add(from);
         if (tellers.size() == 1) {
-            outputs.accept(new ReplicaOutput.Schedule(
-                    new ReplicaTimer.Spread(), SPREAD_MILLIS + random.nextLong(SPREAD_MILLIS)));
+            effects.schedule(new ReplicaTimer.Spread(), SPREAD_MILLIS + random.nextLong(SPREAD_MILLIS));
         }
     }
 
@@ -330,7 +333,7 @@ final class AntiEntropy {
 
     private void send(NodeId to, ReplicaMessage message, boolean withArchive) {
         sent += message.carried();
-        outputs.accept(new ReplicaOutput.SendTo(to, message, listener.state(withArchive)));
+        effects.send(to, new ReplicaEnvelope(message, listener.state(withArchive)));
     }
 
     long started() {

@@ -1,6 +1,7 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,26 +41,31 @@ public final class LwwMap {
      * @param self the name under which this node writes
      * @param clock gives writes their stamps; its bound on skew applies
      * @param random as for {@link Replica}
-     * @param outputs as for {@link Replica}
+     * @param effects as for {@link Replica}
      */
     public LwwMap(
             ReplicaConfig config,
             NodeId self,
             HybridClock clock,
             RandomGenerator random,
-            Consumer<ReplicaOutput> outputs) {
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
         this.self = self;
         this.clock = clock;
         this.policy = new LwwPolicy(clock, ReplicaPolicy.activeMillis(config), LwwRules.NONE, false);
-        this.replica = new Replica(config, policy, random, outputs);
+        this.replica = new Replica(config, policy, random, effects);
     }
 
     /** A map with rules for its entries, which is kept on disk. */
-    LwwMap(ReplicaConfig config, PartPorts ports, SyncPorts sync, LwwRules rules, Consumer<ReplicaOutput> outputs) {
+    LwwMap(
+            ReplicaConfig config,
+            PartPorts ports,
+            SyncPorts sync,
+            LwwRules rules,
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
         this.self = ports.self();
         this.clock = ports.clock();
         this.policy = new LwwPolicy(clock, ReplicaPolicy.activeMillis(config), rules, true);
-        this.replica = new Replica(config, policy, new LwwDurableRules(policy, rules), sync, ports.random(), outputs);
+        this.replica = new Replica(config, policy, new LwwDurableRules(policy, rules), sync, ports.random(), effects);
     }
 
     /** The node that wrote an entry of such a map, as the entry says. */

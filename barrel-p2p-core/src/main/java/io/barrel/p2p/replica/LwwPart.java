@@ -3,10 +3,10 @@ package io.barrel.p2p.replica;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +15,7 @@ public abstract class LwwPart implements ReplicatedPart {
 
     private final String name;
     private final LwwMap map;
-    private final Consumer<PartOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
 
     /**
      * Creates an empty part. Its name includes the reserved prefix; the other parameters are those of {@link LwwMap}.
@@ -26,10 +26,10 @@ public abstract class LwwPart implements ReplicatedPart {
             NodeId self,
             HybridClock clock,
             RandomGenerator random,
-            Consumer<PartOutput> outputs) {
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
         this.name = name;
-        this.map = new LwwMap(config, self, clock, random, this::carryOut);
-        this.outputs = outputs;
+        this.map = new LwwMap(config, self, clock, random, effects.nested(this::carryOut));
+        this.effects = effects;
     }
 
     /** Creates an empty part with rules for its entries, which is kept on disk. */
@@ -39,10 +39,10 @@ public abstract class LwwPart implements ReplicatedPart {
             PartPorts ports,
             SyncPorts sync,
             LwwRules rules,
-            Consumer<PartOutput> outputs) {
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
         this.name = name;
-        this.map = new LwwMap(config, ports, sync, rules, this::carryOut);
-        this.outputs = outputs;
+        this.map = new LwwMap(config, ports, sync, rules, effects.nested(this::carryOut));
+        this.effects = effects;
     }
 
     /** Carries out a command for this part; changes entries only by {@link #write}. */
@@ -72,7 +72,7 @@ public abstract class LwwPart implements ReplicatedPart {
 
     /** Broadcasts entries that this node has written. Immediately by default. */
     protected void broadcast(ReplicaOutput.Broadcast broadcast) {
-        outputs.accept(broadcast);
+        effects.emit(broadcast);
     }
 
     /** Sets the value of a key; removes the key if the value is null. */
@@ -104,7 +104,7 @@ public abstract class LwwPart implements ReplicatedPart {
 
     /** Publishes an event to the application. */
     protected final void emit(NodeEvent event) {
-        outputs.accept(new PartOutput.Emit(event));
+        effects.emit(new PartOutput.Emit(event));
     }
 
     /** The entries; not to be changed. */
@@ -127,7 +127,7 @@ public abstract class LwwPart implements ReplicatedPart {
         if (input instanceof ReplicaInput of) {
             map.handle(of, now);
         } else if (input instanceof PartInput.Told told) {
-            outputs.accept(new PartOutput.Answered(told.command(), carryOut(told.command(), now)));
+            effects.emit(new PartOutput.Answered(told.command(), carryOut(told.command(), now)));
         } else if (input instanceof PartInput.Reincarnated reincarnated) {
             if (reincarnated.setBack()) {
                 map.renewStamps(now);
@@ -149,9 +149,9 @@ public abstract class LwwPart implements ReplicatedPart {
         if (output instanceof ReplicaOutput.Broadcast broadcast) {
             broadcast(broadcast);
         } else if (output instanceof PartOutput of) {
-            outputs.accept(of);
+            effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            outputs.accept(new PartOutput.Refused(refused.from(), "an entry of " + name, refused.refusal()));
+            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + name, refused.refusal()));
         } else if (output instanceof ReplicaOutput.Changed changed) {
             changed(changed.before(), changed.after());
         } else {

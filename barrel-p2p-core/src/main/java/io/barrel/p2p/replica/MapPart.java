@@ -1,8 +1,8 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** A replicated map as a part of a node. */
@@ -18,8 +18,8 @@ public final class MapPart extends LwwPart {
             NodeId self,
             HybridClock clock,
             RandomGenerator random,
-            Consumer<PartOutput> outputs) {
-        super(PREFIX + name, config, self, clock, random, outputs);
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        super(PREFIX + name, config, self, clock, random, effects);
     }
 
     @Override

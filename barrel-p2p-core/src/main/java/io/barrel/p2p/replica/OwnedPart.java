@@ -2,6 +2,7 @@ package io.barrel.p2p.replica;
 
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -9,7 +10,6 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * entry of this node, this node writes its own again, with a later stamp. The subclass decides what an entry means, and
  * whether it counts while its owner is suspected or gone.
  *
- * <p>Not safe for use by several threads, and not re-entrant: the consumer of its outputs must not call
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call
  * {@link #handle}.
  */
 public abstract class OwnedPart implements ReplicatedPart {
 
     private final String name;
     private final PartPorts ports;
-    private final Consumer<PartOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
     private final Lives lives;
     private final Replica replica;
     private final LastResult<ReplicaEntry, OwnedEntry> decoded = new LastResult<>(OwnedEntry::decode);
@@ -38,13 +38,17 @@ public abstract class OwnedPart implements ReplicatedPart {
     private long now;
 
     /** Creates an empty part. Its name includes the reserved prefix. */
-    protected OwnedPart(String name, ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs) {
+    protected OwnedPart(
+            String name,
+            ReplicaConfig config,
+            PartPorts ports,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
         this.name = name;
         this.ports = ports;
-        this.outputs = outputs;
+        this.effects = effects;
         this.lives = new Lives(ports);
         OwnedPolicy policy = new OwnedPolicy(ports, config, lives, decoded, this::check);
-        this.replica = new Replica(config, policy, ports.random(), this::carryOut);
+        this.replica = new Replica(config, policy, ports.random(), effects.nested(this::carryOut));
     }
 
     /** Carries out a command for this part. */
@@ -112,7 +116,7 @@ public abstract class OwnedPart implements ReplicatedPart {
 
     /** Asks the node for an action. */
     protected final void want(PartOutput output) {
-        outputs.accept(output);
+        effects.emit(output);
     }
 
     /** Publishes an event to the application. */
@@ -165,7 +169,7 @@ public abstract class OwnedPart implements ReplicatedPart {
         } else if (input instanceof ReplicaInput of) {
             replica.handle(of, now);
         } else if (input instanceof PartInput.Told told) {
-            outputs.accept(new PartOutput.Answered(told.command(), carryOut(told.command())));
+            effects.emit(new PartOutput.Answered(told.command(), carryOut(told.command())));
         } else if (input instanceof PartInput.Reincarnated reincarnated) {
             lives.continueAs(reincarnated.incarnation());
             List.copyOf(own.values()).forEach(this::sayAgain);
@@ -204,7 +208,7 @@ public abstract class OwnedPart implements ReplicatedPart {
     }
 
     private void refuse(NodeId from, String what, Refusal refusal) {
-        outputs.accept(new PartOutput.Refused(from, what, refusal));
+        effects.emit(new PartOutput.Refused(from, what, refusal));
     }
 
     private void carryOut(ReplicaOutput output) {
@@ -213,7 +217,7 @@ public abstract class OwnedPart implements ReplicatedPart {
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
             broadcast.entries().forEach(broadcasts::add);
         } else if (output instanceof PartOutput of) {
-            outputs.accept(of);
+            effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             refuse(refused.from(), "an entry of " + name, refused.refusal());
             if (refused.refusal() == Refusal.CLOCK_SKEW) {
@@ -243,7 +247,7 @@ public abstract class OwnedPart implements ReplicatedPart {
     private void contradict(OwnedEntry said) {
         ports.clock().observe(said.stamp());
         if (said.incarnation() > lives.own()) {
-            outputs.accept(new PartOutput.KnownLater(said.incarnation()));
+            effects.emit(new PartOutput.KnownLater(said.incarnation()));
             return;
         }
         OwnedEntry mine = own.get(said.name());

@@ -1,15 +1,13 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.wire.NodeId;
 
 /** An action that a {@link ReplicatedPart} asks for. */
-public sealed interface PartOutput
+public sealed interface PartOutput extends ProtocolOutput
         permits ReplicaOutput.Broadcast,
-                ReplicaOutput.SendTo,
-                ReplicaOutput.Schedule,
-                ReplicaOutput.Cancel,
                 ReplicaOutput.Keep,
                 SyncOutput,
                 PartOutput.Answered,

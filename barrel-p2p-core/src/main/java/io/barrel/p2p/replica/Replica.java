@@ -1,6 +1,7 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.Collection;
 import java.util.function.Consumer;
@@ -40,11 +41,14 @@ public final class Replica {
      * @param config the period of anti-entropy; the policy decides on stamps and tombstones
      * @param policy decides on every entry of another node
      * @param random chooses the neighbour to compare with, numbers of comparisons and jitter
-     * @param outputs receives the actions to carry out, before {@link #handle} returns
+     * @param effects through which it acts
      */
     public Replica(
-            ReplicaConfig config, ReplicaPolicy policy, RandomGenerator random, Consumer<ReplicaOutput> outputs) {
-        this(config, policy, random, outputs, MAX_ENTRIES);
+            ReplicaConfig config,
+            ReplicaPolicy policy,
+            RandomGenerator random,
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
+        this(config, policy, random, effects, MAX_ENTRIES);
     }
 
     /** A replica for fewer entries, for tests. */
@@ -52,11 +56,11 @@ public final class Replica {
             ReplicaConfig config,
             ReplicaPolicy policy,
             RandomGenerator random,
-            Consumer<ReplicaOutput> outputs,
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects,
             int maxEntries) {
-        this.store = new Store(policy, outputs, maxEntries);
-        this.antiEntropy = new AntiEntropy(config, store, random, outputs);
-        this.sweeper = new Sweeper(store, outputs);
+        this.store = new Store(policy, effects::emit, maxEntries);
+        this.antiEntropy = new AntiEntropy(config, store, random, effects);
+        this.sweeper = new Sweeper(store, effects);
         this.durable = null;
     }
 
@@ -67,14 +71,14 @@ public final class Replica {
             DurableRules rules,
             SyncPorts ports,
             RandomGenerator random,
-            Consumer<ReplicaOutput> outputs) {
-        DurableStore entries = new DurableStore(config, policy, rules, ports, outputs);
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
+        DurableStore entries = new DurableStore(config, policy, rules, ports, effects::emit);
         this.store = entries;
-        this.antiEntropy = new AntiEntropy(config, store, random, outputs);
-        this.sweeper = new Sweeper(store, outputs);
-        Synchronizer synchronizer = new Synchronizer(entries, antiEntropy, ports, random, outputs);
+        this.antiEntropy = new AntiEntropy(config, store, random, effects);
+        this.sweeper = new Sweeper(store, effects);
+        Synchronizer synchronizer = new Synchronizer(entries, antiEntropy, ports, random, effects);
         antiEntropy.listen(synchronizer);
-        this.durable = new Durable(entries, synchronizer, new Rewriter(entries, outputs));
+        this.durable = new Durable(entries, synchronizer, new Rewriter(entries, effects));
     }
 
     /**

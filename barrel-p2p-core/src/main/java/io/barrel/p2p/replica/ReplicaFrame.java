@@ -1,5 +1,6 @@
 package io.barrel.p2p.replica;
 
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,7 @@ public record ReplicaFrame(
         String replica,
         ReplicaMessage message,
         long wallMillis,
-        @Nullable CopyState state) {
+        @Nullable CopyState state) implements ProtocolMessage {
 
     /** The longest name of a replica, in bytes. */
     public static final int MAX_NAME = 64;

@@ -1,33 +1,17 @@
 package io.barrel.p2p.replica;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An action that a replica asks for. */
-public sealed interface ReplicaOutput
-        permits ReplicaOutput.Broadcast,
-                ReplicaOutput.SendTo,
-                ReplicaOutput.Schedule,
-                ReplicaOutput.Cancel,
-                ReplicaOutput.Changed,
-                ReplicaOutput.Keep,
-                ReplicaOutput.Refused,
-                SyncOutput {
+public sealed interface ReplicaOutput extends ProtocolOutput
+        permits ReplicaOutput.Broadcast, ReplicaOutput.Changed, ReplicaOutput.Keep, ReplicaOutput.Refused, SyncOutput {
 
     /** Broadcast entries that were written on this node. */
     record Broadcast(List<ReplicaEntry> entries) implements ReplicaOutput, PartOutput {}
-
-    /** Send a message over the link to a peer, with what is to be told of this copy; dropped if there is none. */
-    record SendTo(
-            NodeId to, ReplicaMessage message, @Nullable CopyState state) implements ReplicaOutput, PartOutput {}
-
-    /** Fire a timer after a delay, replacing the same timer if it is set. */
-    record Schedule(ReplicaTimer timer, long delayMillis) implements ReplicaOutput, PartOutput {}
-
-    /** Cancel a timer. */
-    record Cancel(ReplicaTimer timer) implements ReplicaOutput, PartOutput {}
 
     /**
      * An entry was replaced. The replica has changed already.

@@ -1,10 +1,11 @@
 package io.barrel.p2p.replica;
 
+import io.barrel.p2p.machine.Effects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A part of a node that every node holds a copy of, such as the services. A state machine without thread, clock or
- * socket: it passes what is to be done to the consumer of {@link PartOutput} given at construction, which must not call
+ * socket: it acts through the {@link Effects} given at construction, which must not call
  * {@link #handle}. Its replica and its topic have its name.
  */
 public interface ReplicatedPart {

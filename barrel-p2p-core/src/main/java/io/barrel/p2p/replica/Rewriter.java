@@ -1,7 +1,7 @@
 package io.barrel.p2p.replica;
 
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
-import java.util.function.Consumer;
 
 /** Has all entries written to disk again after they were lost there, in slices. */
 final class Rewriter {
@@ -12,12 +12,12 @@ final class Rewriter {
     private static final int SLICE = 1_024;
 
     private final DurableStore store;
-    private final Consumer<ReplicaOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private ByteString cursor = ByteString.EMPTY;
 
-    Rewriter(DurableStore store, Consumer<ReplicaOutput> outputs) {
+    Rewriter(DurableStore store, Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
         this.store = store;
-        this.outputs = outputs;
+        this.effects = effects;
     }
 
     /** Writes the first slice. */
@@ -32,14 +32,14 @@ final class Rewriter {
         int[] written = {0};
         boolean finished = store.tree.walk(Prefix.ROOT, cursor, entry -> {
             store.history().keeping();
-            outputs.accept(new ReplicaOutput.Keep(entry.key(), entry));
+            effects.emit(new ReplicaOutput.Keep(entry.key(), entry));
             cursor = entry.key();
             return ++written[0] < SLICE;
         });
         if (finished) {
             store.history().rewritten();
         } else {
-            outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.Rewrite(), PAUSE_MILLIS));
+            effects.schedule(new ReplicaTimer.Rewrite(), PAUSE_MILLIS);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.barrel.p2p.replica;
 
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Goes over the entries that may expire: once a minute, in slices, and only while there are such entries. */
 final class Sweeper {
@@ -22,7 +22,7 @@ final class Sweeper {
     private static final int SLICE = 1_024;
 
     private final Store store;
-    private final Consumer<ReplicaOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private ByteString cursor = ByteString.EMPTY;
     private DigestTree.Scope scope = DigestTree.Scope.EXPIRABLE;
     private boolean armed;
@@ -32,9 +32,9 @@ final class Sweeper {
 
     private long endedAt = -REST_MILLIS;
 
-    Sweeper(Store store, Consumer<ReplicaOutput> outputs) {
+    Sweeper(Store store, Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
         this.store = store;
-        this.outputs = outputs;
+        this.effects = effects;
     }
 
     /** Sets the timer if there may be something to do and it is not set. */
@@ -68,6 +68,6 @@ final class Sweeper {
 
     private void schedule(long delayMillis) {
         armed = true;
-        outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.Sweep(), delayMillis));
+        effects.schedule(new ReplicaTimer.Sweep(), delayMillis);
     }
 }

@@ -1,9 +1,9 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.wire.NodeId;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +41,7 @@ final class Synchronizer implements SyncListener {
     private final AntiEntropy antiEntropy;
     private final SyncPorts ports;
     private final RandomGenerator random;
-    private final Consumer<ReplicaOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private final Neighbours neighbours = new Neighbours();
     private final SyncView view;
 
@@ -88,14 +88,14 @@ final class Synchronizer implements SyncListener {
             AntiEntropy antiEntropy,
             SyncPorts ports,
             RandomGenerator random,
-            Consumer<ReplicaOutput> outputs) {
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
         this.store = store;
         this.history = store.history();
-        this.lineages = new Lineages(store, ports, outputs);
+        this.lineages = new Lineages(store, ports, effects::emit);
         this.antiEntropy = antiEntropy;
         this.ports = ports;
         this.random = random;
-        this.outputs = outputs;
+        this.effects = effects;
         this.view = new SyncView(ports.memory());
     }
 
@@ -174,10 +174,10 @@ final class Synchronizer implements SyncListener {
             antiEntropy.handOver(handOver.peer(), now);
         } else if (input instanceof SyncInput.DiskAnswered disk) {
             Receipt receipt = left ? Receipt.LEAVING : disk.stored() && !full ? Receipt.STORED : Receipt.REFUSED;
-            outputs.accept(new ReplicaOutput.SendTo(
+            effects.send(
                     disk.request().peer(),
-                    new ReplicaMessage.Flushed(disk.request().session(), receipt),
-                    state(true)));
+                    new ReplicaEnvelope(
+                            new ReplicaMessage.Flushed(disk.request().session(), receipt), state(true)));
         } else {
             throw new UnhandledCaseException(input);
         }
@@ -221,7 +221,7 @@ final class Synchronizer implements SyncListener {
         } else if (!refused && !neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, store.counted(), offered);
             becomeSynchronized();
-            outputs.accept(new SyncOutput.Report(timedOut));
+            effects.emit(new SyncOutput.Report(timedOut));
         } else {
             if (antiEntropy.abandonIfSilent(patience, now)) {
                 patience *= 2;
@@ -229,7 +229,7 @@ final class Synchronizer implements SyncListener {
             neighbours.names().forEach(neighbour -> antiEntropy.startOrWait(neighbour, now));
             if (!complete && !contactsTried && hasAskedAll() && now >= tryContactsAt) {
                 tryContactsAt = now + CONTACTS_MILLIS;
-                outputs.accept(new SyncOutput.TryContacts());
+                effects.emit(new SyncOutput.TryContacts());
             }
         }
     }
@@ -289,7 +289,7 @@ final class Synchronizer implements SyncListener {
         }
         if (next != 0 && (period == 0 || next < period)) {
             period = next;
-            outputs.accept(new ReplicaOutput.Schedule(new ReplicaTimer.Synchronize(), next));
+            effects.schedule(new ReplicaTimer.Synchronize(), next);
         }
     }
 
@@ -307,7 +307,7 @@ final class Synchronizer implements SyncListener {
                 view.hasBeenSynchronized = true;
             }
             view.phase = phase;
-            outputs.accept(new SyncOutput.Report(new SyncNotice.Changed()));
+            effects.emit(new SyncOutput.Report(new SyncNotice.Changed()));
         }
     }
 
@@ -389,7 +389,7 @@ final class Synchronizer implements SyncListener {
         }
         if (session.handsOver) {
             history.save();
-            outputs.accept(new SyncOutput.HandedOver(session.peer(), session.receipt));
+            effects.emit(new SyncOutput.HandedOver(session.peer(), session.receipt));
         }
     }
 
@@ -407,6 +407,6 @@ final class Synchronizer implements SyncListener {
             history.inherit(state);
             becomeSynchronized();
         }
-        outputs.accept(new SyncOutput.AwaitDisk(peer, session));
+        effects.emit(new SyncOutput.AwaitDisk(peer, session));
     }
 }

@@ -2,18 +2,20 @@ package io.barrel.p2p.revocation;
 
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeRevoked;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.Replica;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Spreads revocations (docs/protocol.md, Revocation): a replica of those that count on this node, from which none is
  * removed. A revocation is in the book of the node before anyone is told of it.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: the consumer must not call
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not call
  * {@link #handle}.
  */
 public final class RevocationReplica implements ReplicatedPart {
@@ -30,7 +32,7 @@ public final class RevocationReplica implements ReplicatedPart {
     public static final String NAME = "barrel_p2p:revocations";
 
     private final RevocationBook book;
-    private final Consumer<PartOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
     private final Replica replica;
     private final CheckBudget budget = new CheckBudget();
     private @Nullable NodeId sender;
@@ -43,14 +45,17 @@ public final class RevocationReplica implements ReplicatedPart {
      * @param book gets new revocations
      * @param config parameters of anti-entropy
      * @param random the only source of randomness
-     * @param outputs takes what is to be done, in order, before {@link #handle} returns
+     * @param effects through which it acts
      */
     public RevocationReplica(
-            RevocationBook book, ReplicaConfig config, RandomGenerator random, Consumer<PartOutput> outputs) {
+            RevocationBook book,
+            ReplicaConfig config,
+            RandomGenerator random,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
         this.book = book;
-        this.outputs = outputs;
-        this.replica =
-                new Replica(config, new RevocationPolicy(book, this::held, this::mayCheck), random, this::carryOut);
+        this.effects = effects;
+        this.replica = new Replica(
+                config, new RevocationPolicy(book, this::held, this::mayCheck), random, effects.nested(this::carryOut));
         this.replica.install(book.entries());
     }
 
@@ -91,7 +96,7 @@ public final class RevocationReplica implements ReplicatedPart {
         } else if (input instanceof PartInput.Told told) {
             Revoke command = (Revoke) told.command();
             issue(command.revocation().signed());
-            outputs.accept(new PartOutput.Answered(command, Answer.DONE));
+            effects.emit(new PartOutput.Answered(command, Answer.DONE));
         } else if (input instanceof PartInput.MemberChanged
                 || input instanceof PartInput.Reincarnated
                 || input instanceof PartInput.KeepTombstones
@@ -119,9 +124,9 @@ public final class RevocationReplica implements ReplicatedPart {
                 taken(changed.after());
             }
         } else if (output instanceof PartOutput of) {
-            outputs.accept(of);
+            effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            outputs.accept(new PartOutput.Refused(refused.from(), "a revocation", refused.refusal()));
+            effects.emit(new PartOutput.Refused(refused.from(), "a revocation", refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -130,7 +135,7 @@ public final class RevocationReplica implements ReplicatedPart {
     private void taken(ReplicaEntry entry) {
         SignedRevocation revocation = RevocationCodec.decode(entry);
         if (book.take(revocation, issuing)) {
-            outputs.accept(new PartOutput.Emit(
+            effects.emit(new PartOutput.Emit(
                     new NodeRevoked(revocation.node(), revocation.issuer(), ReasonText.decode(revocation.reason()))));
         }
     }

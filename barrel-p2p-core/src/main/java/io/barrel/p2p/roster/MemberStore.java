@@ -41,7 +41,11 @@ final class MemberStore {
                 context.config().deadRetention().toMillis(),
                 this::held,
                 this::hasRoom);
-        this.replica = new Replica(config, policy, context.random(), this::carryOut);
+        this.replica = new Replica(
+                config,
+                policy,
+                context.random(),
+                context.effects().nested((to, sent) -> sent.message(), RosterTimer.OfReplica::new, this::carryOut));
     }
 
     private boolean hasRoom() {
@@ -149,12 +153,6 @@ final class MemberStore {
     private void carryOut(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Changed change) {
             changed.accept(change);
-        } else if (output instanceof ReplicaOutput.SendTo send) {
-            context.outputs().accept(new RosterOutput.SendTo(send.to(), send.message()));
-        } else if (output instanceof ReplicaOutput.Schedule schedule) {
-            context.schedule(new RosterTimer.OfReplica(schedule.timer()), schedule.delayMillis());
-        } else if (output instanceof ReplicaOutput.Cancel cancel) {
-            context.cancel(new RosterTimer.OfReplica(cancel.timer()));
         } else if (output instanceof ReplicaOutput.Refused refused) {
             refuse(refused.from(), refused.entry(), refused.refusal());
         } else if (output instanceof ReplicaOutput.Broadcast) {
@@ -172,6 +170,6 @@ final class MemberStore {
             long latest = Math.max(HybridClock.millis(member.incarnation()), member.since());
             what += " about " + member.node() + ", " + TimeText.of(latest - context.wallMillis()) + " from now";
         }
-        context.outputs().accept(new RosterOutput.Refused(from, what, refusal));
+        context.effects().emit(new RosterOutput.Refused(from, what, refusal));
     }
 }

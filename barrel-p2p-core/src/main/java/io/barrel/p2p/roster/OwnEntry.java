@@ -112,7 +112,7 @@ final class OwnEntry {
         if (foreign || heardRefutation >= MemberEntry.MAX_REFUTATION) {
             incarnation = heardIncarnation + 1;
             refutation = 0;
-            context.outputs().accept(new RosterOutput.AdoptIncarnation(incarnation));
+            context.effects().emit(new RosterOutput.AdoptIncarnation(incarnation));
         } else {
             refutation = heardRefutation + 1;
         }

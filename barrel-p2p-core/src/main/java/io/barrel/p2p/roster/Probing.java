@@ -75,7 +75,7 @@ final class Probing {
             return false;
         }
         dialled.put(node, new Probe(node, member.incarnation(), why));
-        context.outputs().accept(new RosterOutput.Probe(new Peer(node, member.address()), lasting));
+        context.effects().emit(new RosterOutput.Probe(new Peer(node, member.address()), lasting));
         return true;
     }
 

@@ -1,8 +1,9 @@
 package io.barrel.p2p.roster;
 
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -16,7 +17,7 @@ import java.util.random.RandomGenerator;
  * @param wall milliseconds since 1970
  * @param random the only source of randomness
  * @param view the roster that other threads read
- * @param outputs takes what is to be done
+ * @param effects through which it acts
  */
 record RosterContext(
         NodeId self,
@@ -26,18 +27,18 @@ record RosterContext(
         LongSupplier wall,
         RandomGenerator random,
         RosterView view,
-        Consumer<RosterOutput> outputs) {
+        Effects<ReplicaMessage, RosterTimer, RosterOutput> effects) {
 
     void schedule(RosterTimer timer, long delayMillis) {
-        outputs.accept(new RosterOutput.Schedule(timer, delayMillis));
+        effects.schedule(timer, delayMillis);
     }
 
     void cancel(RosterTimer timer) {
-        outputs.accept(new RosterOutput.Cancel(timer));
+        effects.cancel(timer);
     }
 
     void broadcast(RosterBroadcast broadcast) {
-        outputs.accept(new RosterOutput.Broadcast(broadcast));
+        effects.emit(new RosterOutput.Broadcast(broadcast));
     }
 
     long wallMillis() {

@@ -1,19 +1,16 @@
 package io.barrel.p2p.roster;
 
 import io.barrel.p2p.event.P2pEvent;
-import io.barrel.p2p.replica.ReplicaMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.replica.ReplicaPolicy;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 
 /** An action that the roster machine asks for. */
-public sealed interface RosterOutput {
+public sealed interface RosterOutput extends ProtocolOutput {
 
     /** Broadcast to the roster's topic. */
     record Broadcast(RosterBroadcast broadcast) implements RosterOutput {}
-
-    /** Send an anti-entropy message over the link to a peer; dropped if there is none. */
-    record SendTo(NodeId to, ReplicaMessage message) implements RosterOutput {}
 
     /**
      * Dial a member. Ends in {@link RosterInput.ProbeEnded}, never before this call returns.
@@ -44,10 +41,4 @@ public sealed interface RosterOutput {
 
     /** Something that another node sent was refused. */
     record Refused(NodeId from, String what, ReplicaPolicy.Refusal refusal) implements RosterOutput {}
-
-    /** Fire a timer after a delay, replacing the same timer if it is set. */
-    record Schedule(RosterTimer timer, long delayMillis) implements RosterOutput {}
-
-    /** Cancel a timer. */
-    record Cancel(RosterTimer timer) implements RosterOutput {}
 }

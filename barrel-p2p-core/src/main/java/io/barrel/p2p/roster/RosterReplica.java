@@ -3,9 +3,11 @@ package io.barrel.p2p.roster;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaInput;
+import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.replica.Standing;
@@ -18,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * failed probe. They broadcast that they suspect the member. The member refutes it by increasing its refutation, and any
  * node that received something from it a moment ago vouches for it.
  *
- * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: the consumer must not
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not
  * call {@link #handle}. {@link #view} is for any thread.
  */
 public final class RosterReplica {
@@ -39,7 +40,7 @@ public final class RosterReplica {
     private static final int MAX_LIVES = 256;
 
     private final RosterContext context;
-    private final Consumer<RosterOutput> outputs;
+    private final Effects<ReplicaMessage, RosterTimer, RosterOutput> effects;
     private final MemberStore store;
     private final Members members;
     private final Trials trials;
@@ -63,7 +64,7 @@ public final class RosterReplica {
      * @param links which links are up, and when traffic arrived over them
      * @param wallMillis milliseconds since 1970; may step
      * @param random the only source of randomness
-     * @param outputs takes what is to be done, in order, before {@link #handle} returns
+     * @param effects through which it acts
      */
     public RosterReplica(
             RosterSelf self,
@@ -74,12 +75,12 @@ public final class RosterReplica {
             RosterLinks links,
             LongSupplier wallMillis,
             RandomGenerator random,
-            Consumer<RosterOutput> outputs) {
+            Effects<ReplicaMessage, RosterTimer, RosterOutput> effects) {
         this.context = new RosterContext(
-                self.node(), config, keepAliveMillis, links, wallMillis, random, new RosterView(), outputs);
-        this.outputs = outputs;
+                self.node(), config, keepAliveMillis, links, wallMillis, random, new RosterView(), effects);
+        this.effects = effects;
         this.store = new MemberStore(context, replica, this::onChanged);
-        this.members = new Members(self.node(), context.view(), outputs);
+        this.members = new Members(self.node(), context.view(), effects::emit);
         this.own = new OwnMembership(self, context, store, () -> !neighbors.isEmpty());
         this.trials = new Trials(context, store, members, own::isCutOff);
         this.probing = new Probing(context, this::present);
@@ -288,7 +289,7 @@ public final class RosterReplica {
             trials.reached(node, now);
             if (surveyed) {
                 store.handle(new ReplicaInput.Consult(node), now);
-                outputs.accept(new RosterOutput.Met(new Peer(node, member.address())));
+                effects.emit(new RosterOutput.Met(new Peer(node, member.address())));
             }
         } else if (guard.isHeldOff(now)) {
             // The dial may have failed because this process did not run for a while.
@@ -323,7 +324,7 @@ public final class RosterReplica {
         MemberEntry member = RosterCodec.decode(entry);
         NodeId author = member.accuser() == null ? member.node() : member.accuser();
         if (!author.equals(origin)) {
-            outputs.accept(new RosterOutput.Refused(
+            effects.emit(new RosterOutput.Refused(
                     origin,
                     member.node() + " " + member.status().word() + " in the name of " + author,
                     Refusal.FORGED));

@@ -1,10 +1,11 @@
 package io.barrel.p2p.roster;
 
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.wire.NodeId;
 
 /** A timer of the roster machine, as a value. */
-public sealed interface RosterTimer {
+public sealed interface RosterTimer extends ProtocolTimer {
 
     /** A timer of the replica below. */
     record OfReplica(ReplicaTimer timer) implements RosterTimer {}

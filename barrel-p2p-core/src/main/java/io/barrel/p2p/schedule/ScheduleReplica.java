@@ -6,6 +6,7 @@ import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.claim.Sharing;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Agenda;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
@@ -18,8 +19,10 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.Replica;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.SnapshotCommand;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
@@ -29,7 +32,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ public final class ScheduleReplica implements DurablePart {
     /** The shortest time for which a job that no node has is kept. */
     static final long KEPT_MILLIS = 7 * 86_400_000L;
 
-    private final Consumer<PartOutput> outputs;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
     private final Replica replica;
     private final PartPorts ports;
 
@@ -71,11 +73,11 @@ public final class ScheduleReplica implements DurablePart {
             PartPorts ports,
             SyncPorts sync,
             ClaimView claims,
-            Consumer<PartOutput> outputs) {
-        this.outputs = outputs;
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        this.effects = effects;
         this.ports = ports;
         SchedulePolicy policy = new SchedulePolicy(ports.clock(), ports.wallMillis());
-        this.replica = new Replica(replica, policy, policy, sync, ports.random(), this::carryOut);
+        this.replica = new Replica(replica, policy, policy, sync, ports.random(), effects.nested(this::carryOut));
         this.retirement = new Retirement(config.stopTimeout().toMillis());
         long maxSkewMillis = replica.maxClockSkew().toMillis();
         Threads threads = new Threads(config.threads());
@@ -89,9 +91,9 @@ public final class ScheduleReplica implements DurablePart {
                 scopes::write);
         this.runs = new OwnRuns(threads);
         this.attendance = new Attendance(claims, JobKeeper.NAMES);
-        this.keeper = new JobKeeper(ports, maxSkewMillis, jobs, claims, runs, agenda, outputs);
-        this.reminders =
-                new ReminderKeeper(ports, maxSkewMillis, this::isSynchronized, claims, threads, this::put, outputs);
+        this.keeper = new JobKeeper(ports, maxSkewMillis, jobs, claims, runs, agenda, effects::emit);
+        this.reminders = new ReminderKeeper(
+                ports, maxSkewMillis, this::isSynchronized, claims, threads, this::put, effects::emit);
     }
 
     /** Whether a group of claims is that of a topic of reminders, to which no scope applies. */
@@ -150,7 +152,7 @@ public final class ScheduleReplica implements DurablePart {
         if (input instanceof ReplicaInput of) {
             replica.handle(of, now);
         } else if (input instanceof PartInput.Told told) {
-            outputs.accept(new PartOutput.Answered(told.command(), tell(told.command())));
+            effects.emit(new PartOutput.Answered(told.command(), tell(told.command())));
         } else if (input instanceof PartInput.Notified notified) {
             heard(notified.notice());
         } else if (input instanceof PartInput.MemberChanged) {
@@ -284,7 +286,7 @@ public final class ScheduleReplica implements DurablePart {
         List<Progress> all = new ArrayList<>(reminders.progress());
         all.add(keeper.progress());
         if (retirement.look(all, now)) {
-            outputs.accept(new PartOutput.Notify(new ScheduleNotice.Retired()));
+            effects.emit(new PartOutput.Notify(new ScheduleNotice.Retired()));
         }
     }
 
@@ -303,21 +305,21 @@ public final class ScheduleReplica implements DurablePart {
         }
         if (next < wakeAt) {
             wakeAt = next;
-            outputs.accept(new PartOutput.Wake(Math.max(0, next - now)));
+            effects.emit(new PartOutput.Wake(Math.max(0, next - now)));
         }
     }
 
     private void emit(NodeEvent event) {
-        outputs.accept(new PartOutput.Emit(event));
+        effects.emit(new PartOutput.Emit(event));
     }
 
     private void carryOut(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Changed changes) {
             replaced(active(changes.before()), active(changes.after()));
         } else if (output instanceof PartOutput of) {
-            outputs.accept(of);
+            effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            outputs.accept(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }

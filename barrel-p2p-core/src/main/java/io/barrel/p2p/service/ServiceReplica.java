@@ -5,6 +5,7 @@ import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.event.ServiceUnregistered;
 import io.barrel.p2p.event.ServiceUpdated;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.LastResult;
@@ -14,6 +15,8 @@ import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.replica.ReplicaEnvelope;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
@@ -24,7 +27,6 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,8 +55,9 @@ public final class ServiceReplica extends OwnedPart {
     private record Offered(String service, NodeId node) {}
 
     /** A registry without services. */
-    public ServiceReplica(ReplicaConfig config, PartPorts ports, Consumer<PartOutput> outputs) {
-        super(NAME, config, ports, outputs);
+    public ServiceReplica(
+            ReplicaConfig config, PartPorts ports, Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        super(NAME, config, ports, effects);
         this.view = new ServiceView(ports.self());
     }
 

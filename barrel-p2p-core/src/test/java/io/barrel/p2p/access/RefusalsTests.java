@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.discovery.LogCapture;
 import io.barrel.p2p.metrics.NodeStatistics;
 import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaMessage.Declined;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.wire.Frame;
@@ -40,8 +40,7 @@ class RefusalsTests {
         assertThat(sent)
                 .hasSize(2)
                 .allSatisfy(frame -> assertThat(NodeFrames.decode(frame))
-                        .map(message ->
-                                ((NodeMessage.OfReplica) message).frame().message())
+                        .map(message -> ((ReplicaFrame) message).message())
                         .contains(new Declined(0, "an entry of the roster", "full")));
     }
 

@@ -7,6 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.OwnedEntry;
@@ -15,6 +17,7 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicaOutput;
@@ -40,7 +43,7 @@ class EvictionReplicaFuzzTests {
     private static final List<String> CACHES = List.of("a", "b/c");
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<String> untold = new HashSet<>();
     private ReplicaMessage said = FuzzedReplica.none();
     private long wall = EPOCH;
@@ -55,7 +58,8 @@ class EvictionReplicaFuzzTests {
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         PartPorts ports = new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
-        EvictionReplica replica = new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, outputs::add);
+        EvictionReplica replica =
+                new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
@@ -97,9 +101,9 @@ class EvictionReplicaFuzzTests {
     }
 
     private void check() {
-        for (PartOutput output : outputs) {
-            if (output instanceof ReplicaOutput.SendTo send) {
-                said = send.message();
+        for (ProtocolOutput output : outputs) {
+            if (output instanceof RecordingEffects.Send send) {
+                said = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 for (ReplicaEntry entry : broadcast.entries()) {
                     OwnedEntry owned = OwnedEntry.decode(entry);

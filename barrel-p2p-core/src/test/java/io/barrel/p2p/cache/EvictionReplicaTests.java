@@ -3,6 +3,8 @@ package io.barrel.p2p.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.OwnedEntry;
@@ -35,7 +37,7 @@ class EvictionReplicaTests {
     private static final int MOST = 5;
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private long wall = EPOCH;
     private long now;
     private final EvictionReplica replica = replica();
@@ -44,27 +46,28 @@ class EvictionReplicaTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         PartPorts ports =
                 new PartPorts(SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1));
-        return new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, outputs::add, MOST);
+        return new EvictionReplica(
+                ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MOST);
     }
 
-    private List<PartOutput> handle(PartInput input) {
+    private List<ProtocolOutput> handle(PartInput input) {
         outputs.clear();
         replica.handle(input, now);
         return List.copyOf(outputs);
     }
 
-    private List<PartOutput> evict(String key) {
+    private List<ProtocolOutput> evict(String key) {
         return handle(
                 new PartInput.Told(new EvictionCommand.Evict(List.of(new Eviction("c", KeyHash.of(key))), false)));
     }
 
-    private List<PartOutput> pass(Duration time) {
+    private List<ProtocolOutput> pass(Duration time) {
         now += time.toMillis();
         wall += time.toMillis();
         return handle(new PartInput.Woken());
     }
 
-    private static List<Integer> broadcasts(List<PartOutput> outputs) {
+    private static List<Integer> broadcasts(List<ProtocolOutput> outputs) {
         return outputs.stream()
                 .filter(ReplicaOutput.Broadcast.class::isInstance)
                 .map(output -> ((ReplicaOutput.Broadcast) output).entries().size())
@@ -89,7 +92,7 @@ class EvictionReplicaTests {
             evict("key-" + i);
         }
         assertThat(replica.size()).isEqualTo(MOST + 1);
-        List<PartOutput> sent = pass(Duration.ofSeconds(1));
+        List<ProtocolOutput> sent = pass(Duration.ofSeconds(1));
         assertThat(broadcasts(sent)).containsExactly(MOST);
         assertThat(sent)
                 .anySatisfy(output -> assertThat(output)
@@ -183,7 +186,7 @@ class EvictionReplicaTests {
         assertThat(stand(true, wall << 16)).as("a member that has restarted").isEmpty();
     }
 
-    private List<PartOutput> stand(boolean present, long incarnation) {
+    private List<ProtocolOutput> stand(boolean present, long incarnation) {
         roster.put(OTHER, new Standing(incarnation, present, false));
         return handle(new PartInput.MemberChanged(OTHER));
     }

@@ -9,6 +9,8 @@ import io.barrel.p2p.claim.ClaimOptions.Placement;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.PartInput;
@@ -16,6 +18,7 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicaOutput;
@@ -41,7 +44,7 @@ class ClaimReplicaFuzzTests {
     private static final int SEATS = 4;
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Map<String, Fence> granted = new HashMap<>();
     private ReplicaMessage asked = FuzzedReplica.none();
     private long wall = EPOCH;
@@ -61,7 +64,7 @@ class ClaimReplicaFuzzTests {
                 ReplicaConfig.DEFAULT,
                 new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random),
                 (group, before, after) -> List.of(),
-                outputs::add);
+                new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(60_000) : random.nextInt(300);
@@ -125,9 +128,9 @@ class ClaimReplicaFuzzTests {
     }
 
     private void check() {
-        for (PartOutput output : outputs) {
-            if (output instanceof ReplicaOutput.SendTo send) {
-                asked = send.message();
+        for (ProtocolOutput output : outputs) {
+            if (output instanceof RecordingEffects.Send send) {
+                asked = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 assertThat(broadcast.entries())
                         .allSatisfy(entry ->

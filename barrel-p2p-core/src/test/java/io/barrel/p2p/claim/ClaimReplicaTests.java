@@ -3,9 +3,10 @@ package io.barrel.p2p.claim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.OwnedEntry;
 import io.barrel.p2p.replica.PartInput;
-import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaInput;
@@ -32,7 +33,7 @@ class ClaimReplicaTests {
     private static final NodeId OTHER = NodeId.of("other@h");
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final ClaimReplica replica = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.of("orders", "orders"), group -> false),
@@ -46,7 +47,7 @@ class ClaimReplicaTests {
                     roster::get,
                     new SplittableRandom(1)),
             (group, before, after) -> List.of(),
-            outputs::add);
+            new RecordingEffects<>(outputs::add));
 
     @Test
     void earlierLivesOfANodeThatRestartsOftenAreForgotten() {

@@ -8,10 +8,10 @@ import io.barrel.p2p.loop.HeldExecutor;
 import io.barrel.p2p.loop.Requests;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.MapCommand;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.transport.ManualLoop;
@@ -45,7 +45,7 @@ class CommandsTests {
         told.addAll(next);
         inputs.add(next.size());
         loop.pass(slowness);
-        next.forEach(command -> commands.answered(new NodeOutput.Answered(command, Answer.DONE)));
+        next.forEach(command -> commands.answered(new PartOutput.Answered(command, Answer.DONE)));
     }
 
     private List<Command> many() {

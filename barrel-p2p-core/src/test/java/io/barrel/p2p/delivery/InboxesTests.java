@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.loop.Completions;
 import io.barrel.p2p.loop.HeldExecutor;
 import io.barrel.p2p.loop.Requests;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.Exchange;
 import io.barrel.p2p.messaging.ExchangeInput;
@@ -38,7 +40,7 @@ class InboxesTests implements ExchangePorts {
     private final HeldExecutor thread = new HeldExecutor();
     private final Memory memory = new Memory(Long.MAX_VALUE);
     private final Handlers handlers = new Handlers();
-    private final Exchange exchange = new Exchange(MessagingConfig.DEFAULT, this, this::act);
+    private final Exchange exchange = new Exchange(MessagingConfig.DEFAULT, this, new RecordingEffects<>(this::act));
     private final ApplicationMessages messages = new ApplicationMessages(
             new MessagingParts(MessagingConfig.DEFAULT, memory, handlers, thread, thread, thread),
             new Requests(loop, new Completions(thread, loop)),
@@ -48,9 +50,9 @@ class InboxesTests implements ExchangePorts {
             exchange::fullness);
     private final List<String> handled = new ArrayList<>();
 
-    private void act(ExchangeOutput output) {
-        if (output instanceof ExchangeOutput.Deliver) {
-            messages.carryOut(output);
+    private void act(ProtocolOutput output) {
+        if (output instanceof ExchangeOutput.Deliver deliver) {
+            messages.carryOut(deliver);
         }
     }
 

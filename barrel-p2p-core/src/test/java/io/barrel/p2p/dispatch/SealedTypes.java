@@ -56,10 +56,12 @@ final class SealedTypes {
         return found;
     }
 
+    /** Includes the interfaces that the types of all machines extend: without modules, only one package can have the cases of a sealed type. */
     boolean isSealed(String name) {
         Declaration declaration = declared.get(name);
         return declaration != null
-                && declaration.type().getModifiers().getFlags().contains(Modifier.SEALED);
+                && (declaration.type().getModifiers().getFlags().contains(Modifier.SEALED)
+                        || name.matches(".+\\.Protocol(Message|Timer|Input|Output)"));
     }
 
     /** The sealed types that a type is a case of, directly or as a case of a case. */

@@ -3,6 +3,8 @@ package io.barrel.p2p.gossip;
 import io.barrel.p2p.gossip.GossipMessage.Announcement;
 import io.barrel.p2p.gossip.GossipMessage.IHave;
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -22,14 +24,15 @@ final class GossipMachine {
 
     static final NodeId SELF = node("self");
 
-    final List<GossipOutput> outputs = new ArrayList<>();
+    final List<ProtocolOutput> outputs = new ArrayList<>();
     final Map<GossipTimer, Long> timers = new LinkedHashMap<>();
     final Set<NodeId> congested = new HashSet<>();
     final Plumtree plumtree;
     long now = 1_000;
 
     GossipMachine(GossipConfig config) {
-        plumtree = new Plumtree(SELF, config, new SplittableRandom(7), congested::contains, this::on);
+        plumtree = new Plumtree(
+                SELF, config, new SplittableRandom(7), congested::contains, new RecordingEffects<>(this::on));
     }
 
     /** A machine with these neighbours; the outputs of getting them are forgotten. */
@@ -65,11 +68,11 @@ final class GossipMachine {
         return new Announcement(id(number), round);
     }
 
-    private void on(GossipOutput output) {
+    private void on(ProtocolOutput output) {
         outputs.add(output);
-        if (output instanceof GossipOutput.Schedule schedule) {
-            timers.put(schedule.timer(), now + schedule.delayMillis());
-        } else if (output instanceof GossipOutput.Cancel cancel) {
+        if (output instanceof RecordingEffects.Schedule schedule) {
+            timers.put(schedule.timer(GossipTimer.class), now + schedule.delayMillis());
+        } else if (output instanceof RecordingEffects.Cancel cancel) {
             timers.remove(cancel.timer());
         }
     }
@@ -99,7 +102,7 @@ final class GossipMachine {
     /** Fires what is due within that time, in its order; outputs are those of all of it. */
     GossipMachine advance(long millis) {
         long until = now + millis;
-        List<GossipOutput> all = new ArrayList<>();
+        List<ProtocolOutput> all = new ArrayList<>();
         for (Optional<GossipTimer> next = due(until); next.isPresent(); next = due(until)) {
             GossipTimer timer = next.get();
             now = timers.getOrDefault(timer, now);
@@ -120,12 +123,12 @@ final class GossipMachine {
                 .map(Map.Entry::getKey);
     }
 
-    private Stream<GossipOutput.Send> sends() {
-        return outputs.stream().filter(GossipOutput.Send.class::isInstance).map(GossipOutput.Send.class::cast);
+    private Stream<RecordingEffects.Send> sends() {
+        return outputs.stream().filter(RecordingEffects.Send.class::isInstance).map(RecordingEffects.Send.class::cast);
     }
 
     /** To whom what was sent, in order. */
-    List<GossipOutput.Send> sent() {
+    List<RecordingEffects.Send> sent() {
         return sends().toList();
     }
 

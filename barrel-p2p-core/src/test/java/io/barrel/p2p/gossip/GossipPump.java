@@ -1,6 +1,8 @@
 package io.barrel.p2p.gossip;
 
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -60,26 +62,30 @@ final class GossipPump {
         Node(int number) {
             id = GossipMachine.node("n" + number);
             plumtree = new Plumtree(
-                    id, GossipConfig.DEFAULT, random.split(), peer -> random.nextDouble() < congestion, this::on);
+                    id,
+                    GossipConfig.DEFAULT,
+                    random.split(),
+                    peer -> random.nextDouble() < congestion,
+                    new RecordingEffects<>(this::on));
         }
 
-        private void on(GossipOutput output) {
-            if (output instanceof GossipOutput.Send send) {
+        private void on(ProtocolOutput output) {
+            if (output instanceof RecordingEffects.Send send) {
                 send(send);
-            } else if (output instanceof GossipOutput.Schedule schedule) {
-                timers.put(schedule.timer(), now + schedule.delayMillis());
-            } else if (output instanceof GossipOutput.Cancel cancel) {
+            } else if (output instanceof RecordingEffects.Schedule schedule) {
+                timers.put(schedule.timer(GossipTimer.class), now + schedule.delayMillis());
+            } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
             } else if (output instanceof GossipOutput.Deliver deliver) {
                 delivered.merge(GossipMachine.text(deliver.broadcast().payload()), 1, Integer::sum);
             }
         }
 
-        private void send(GossipOutput.Send send) {
+        private void send(RecordingEffects.Send send) {
             Link link = out.get(send.to());
             if (link != null) {
                 pushes += send.message() instanceof Push ? 1 : 0;
-                link.inFlight.add(new GossipInput.Received(id, send.message()));
+                link.inFlight.add(new GossipInput.Received(id, send.message(GossipMessage.class)));
             }
         }
     }

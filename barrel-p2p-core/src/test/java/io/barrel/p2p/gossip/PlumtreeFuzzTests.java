@@ -6,6 +6,8 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.gossip.GossipMessage.Announcement;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -67,9 +69,9 @@ class PlumtreeFuzzTests {
         assertThat(status.cachedBytes()).isBetween(0L, CACHE);
         assertThat(status.cachedMessages()).isLessThanOrEqualTo(SeenIds.BOUND);
         assertThat(status.missing()).isLessThanOrEqualTo(Missing.BOUND);
-        for (GossipOutput output : machine.outputs) {
-            if (output instanceof GossipOutput.Send send) {
-                GossipFrame frame = new GossipFrame(1, send.message());
+        for (ProtocolOutput output : machine.outputs) {
+            if (output instanceof RecordingEffects.Send send) {
+                GossipFrame frame = new GossipFrame(1, send.message(GossipMessage.class));
                 assertThat(GossipCodec.decode(GossipCodec.encode(frame))).contains(frame);
             } else if (output instanceof GossipOutput.Deliver deliver) {
                 // As long as ids are remembered; the time of the longest sequence is shorter than that only by chance.

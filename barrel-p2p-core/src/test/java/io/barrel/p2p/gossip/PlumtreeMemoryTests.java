@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.gossip.GossipMessage.Graft;
 import io.barrel.p2p.gossip.GossipMessage.Prune;
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.machine.RecordingEffects;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -196,7 +197,7 @@ class PlumtreeMemoryTests {
         assertThat(machine.plumtree.status().missing()).isEqualTo(Missing.BOUND);
         machine.receive("a", ihave(announcement(1_000_000, 0)));
         assertThat(machine.plumtree.status().missing()).isEqualTo(Missing.BOUND);
-        assertThat(machine.outputs).contains(new GossipOutput.Cancel(new GossipTimer.Missing(id(0))));
+        assertThat(machine.outputs).contains(new RecordingEffects.Cancel(new GossipTimer.Missing(id(0))));
         assertThat(machine.timers).hasSize(Missing.BOUND);
         assertThat(machine.advance(500).sent("a", Graft.class))
                 .hasSize(Missing.BOUND)

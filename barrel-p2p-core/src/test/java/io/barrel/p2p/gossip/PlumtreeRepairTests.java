@@ -10,6 +10,7 @@ import io.barrel.p2p.gossip.GossipMessage.Graft;
 import io.barrel.p2p.gossip.GossipMessage.IHave;
 import io.barrel.p2p.gossip.GossipMessage.Prune;
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.machine.RecordingEffects;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -47,11 +48,11 @@ class PlumtreeRepairTests {
         assertThat(machine.plumtree.status().missing()).isEqualTo(1);
         assertThat(machine.advance(499).sent()).isEmpty();
         assertThat(machine.advance(1).sent())
-                .containsExactly(new GossipOutput.Send(GossipMachine.node("a"), new Graft(List.of(id(1)))));
+                .containsExactly(new RecordingEffects.Send(GossipMachine.node("a"), new Graft(List.of(id(1)))));
         assertThat(machine.eager()).containsExactly("a");
         assertThat(machine.advance(249).sent()).isEmpty();
         assertThat(machine.advance(1).sent())
-                .containsExactly(new GossipOutput.Send(GossipMachine.node("b"), new Graft(List.of(id(1)))));
+                .containsExactly(new RecordingEffects.Send(GossipMachine.node("b"), new Graft(List.of(id(1)))));
         assertThat(machine.advance(250).sent()).isEmpty();
         assertThat(machine.plumtree.status().missing()).isZero();
         assertThat(machine.timers).isEmpty();
@@ -83,7 +84,7 @@ class PlumtreeRepairTests {
     void arrivalEndsTheWait() {
         GossipMachine machine = GossipMachine.with("a", "b").receive("b", ihave(announcement(1, 0)));
         machine.receive("a", push(1, 0));
-        assertThat(machine.outputs).contains(new GossipOutput.Cancel(new GossipTimer.Missing(id(1))));
+        assertThat(machine.outputs).contains(new RecordingEffects.Cancel(new GossipTimer.Missing(id(1))));
         assertThat(machine.plumtree.status().missing()).isZero();
         assertThat(machine.advance(1_000).receivers(Graft.class)).isEmpty();
     }
@@ -102,7 +103,7 @@ class PlumtreeRepairTests {
                 GossipMachine.with("a", "b").receive("a", push(1, 0)).receive("b", new Prune());
         machine.receive("b", new Graft(List.of(id(9), id(1))));
         assertThat(machine.eager()).containsExactly("a", "b");
-        assertThat(machine.sent()).extracting(GossipOutput.Send::to).containsExactly(GossipMachine.node("b"));
+        assertThat(machine.sent()).extracting(RecordingEffects.Send::to).containsExactly(GossipMachine.node("b"));
         Push answer = machine.sent("b", Push.class).get(0);
         assertThat(answer.id()).isEqualTo(id(1));
         assertThat(answer.round()).isEqualTo(1);

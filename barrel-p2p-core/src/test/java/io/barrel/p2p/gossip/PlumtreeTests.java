@@ -10,6 +10,7 @@ import io.barrel.p2p.gossip.GossipMessage.Graft;
 import io.barrel.p2p.gossip.GossipMessage.IHave;
 import io.barrel.p2p.gossip.GossipMessage.Prune;
 import io.barrel.p2p.gossip.GossipMessage.Push;
+import io.barrel.p2p.machine.RecordingEffects;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -109,7 +110,7 @@ class PlumtreeTests {
         GossipMachine machine = GossipMachine.with("a", "b").receive("a", push(1, 0));
         machine.receive("b", push(1, 2));
         assertThat(machine.delivered()).isEmpty();
-        assertThat(machine.sent()).containsExactly(new GossipOutput.Send(GossipMachine.node("b"), new Prune()));
+        assertThat(machine.sent()).containsExactly(new RecordingEffects.Send(GossipMachine.node("b"), new Prune()));
         assertThat(machine.eager()).containsExactly("a");
         assertThat(machine.lazy()).containsExactly("b");
         assertThat(machine.plumtree.duplicates()).isEqualTo(1);
@@ -162,8 +163,8 @@ class PlumtreeTests {
         assertThat(machine.lazy()).containsExactly("far");
         assertThat(machine.sent())
                 .containsExactly(
-                        new GossipOutput.Send(GossipMachine.node("near"), new Graft(List.of())),
-                        new GossipOutput.Send(GossipMachine.node("far"), new Prune()));
+                        new RecordingEffects.Send(GossipMachine.node("near"), new Graft(List.of())),
+                        new RecordingEffects.Send(GossipMachine.node("far"), new Prune()));
         assertThat(machine.receive("near", ihave(announcement(1, 0))).sent()).isEmpty();
     }
 

@@ -7,6 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.LoneNode;
@@ -15,9 +17,9 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
-import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
@@ -38,7 +40,7 @@ class MapsReplicaFuzzTests {
     private static final List<String> MAPS = List.of("a", "b");
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private ReplicaMessage said = FuzzedReplica.none();
     private long wall = EPOCH;
     private long now;
@@ -52,8 +54,8 @@ class MapsReplicaFuzzTests {
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         PartPorts ports = new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
-        MapsReplica replica =
-                LoneNode.started(new MapsReplica(ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), outputs::add));
+        MapsReplica replica = LoneNode.started(new MapsReplica(
+                ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), new RecordingEffects<>(outputs::add)));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
@@ -64,9 +66,9 @@ class MapsReplicaFuzzTests {
             } else {
                 replica.handle(input(random, hostile), now);
             }
-            for (PartOutput output : outputs) {
-                if (output instanceof ReplicaOutput.SendTo send) {
-                    said = send.message();
+            for (ProtocolOutput output : outputs) {
+                if (output instanceof RecordingEffects.Send send) {
+                    said = send.message(ReplicaEnvelope.class).message();
                 }
             }
             outputs.clear();

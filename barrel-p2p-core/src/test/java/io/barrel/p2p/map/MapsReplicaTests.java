@@ -3,6 +3,8 @@ package io.barrel.p2p.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.BroadcastCoalescer;
 import io.barrel.p2p.replica.LoneNode;
@@ -11,6 +13,7 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaTimer;
@@ -44,7 +47,7 @@ class MapsReplicaTests {
     private final class Node {
 
         final NodeId name;
-        final List<PartOutput> outputs = new ArrayList<>();
+        final List<ProtocolOutput> outputs = new ArrayList<>();
         final List<ReplicaEntry> unsent = new ArrayList<>();
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final MapsReplica replica;
@@ -60,14 +63,15 @@ class MapsReplicaTests {
                     () -> false,
                     roster::get,
                     new Random(1));
-            this.replica = new MapsReplica(ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), outputs::add);
+            this.replica = new MapsReplica(
+                    ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), new RecordingEffects<>(outputs::add));
             roster.put(this.name, new Standing(LIFE, true, false));
         }
 
         void handle(PartInput input) {
             outputs.clear();
             replica.handle(input, now);
-            for (PartOutput output : outputs) {
+            for (ProtocolOutput output : outputs) {
                 if (output instanceof ReplicaOutput.Broadcast broadcast) {
                     broadcasts++;
                     unsent.addAll(broadcast.entries());
@@ -122,10 +126,10 @@ class MapsReplicaTests {
         }
 
         /** What it has just sent to another node; null if that was nothing. */
-        ReplicaOutput.@Nullable SendTo sent() {
+        RecordingEffects.@Nullable Send sent() {
             return outputs.stream()
-                    .filter(ReplicaOutput.SendTo.class::isInstance)
-                    .map(ReplicaOutput.SendTo.class::cast)
+                    .filter(RecordingEffects.Send.class::isInstance)
+                    .map(RecordingEffects.Send.class::cast)
                     .findFirst()
                     .orElse(null);
         }
@@ -133,7 +137,7 @@ class MapsReplicaTests {
         /** Changed keys of which the part has told the application. */
         List<String> told() {
             List<String> told = new ArrayList<>();
-            for (PartOutput output : outputs) {
+            for (ProtocolOutput output : outputs) {
                 if (output instanceof PartOutput.Notify notify && notify.notice() instanceof MapNotice notice) {
                     notice.changed().getOrDefault(MAP, Set.of()).forEach(key -> told.add(key.toStringUtf8()));
                 }
@@ -158,8 +162,11 @@ class MapsReplicaTests {
         leader.handle(new ReplicaInput.NeighborUp(peer.name));
         Node from = leader;
         Node to = peer;
-        for (ReplicaOutput.SendTo sent = from.sent(); sent != null; sent = from.sent()) {
-            to.handle(new ReplicaInput.Received(from.name, sent.message(), sent.state()));
+        for (RecordingEffects.Send sent = from.sent(); sent != null; sent = from.sent()) {
+            to.handle(new ReplicaInput.Received(
+                    from.name,
+                    sent.message(ReplicaEnvelope.class).message(),
+                    sent.message(ReplicaEnvelope.class).state()));
             Node answering = to;
             to = from;
             from = answering;

@@ -3,6 +3,7 @@ package io.barrel.p2p.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartPorts;
@@ -27,7 +28,8 @@ class MillionTombstones {
         NodeId self = NodeId.of("orders-5abb7aef@host-1");
         PartPorts ports =
                 new PartPorts(self, 1, clock, () -> EPOCH, () -> false, node -> null, new SplittableRandom(1));
-        MapsReplica maps = new MapsReplica(ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), output -> {});
+        MapsReplica maps = new MapsReplica(
+                ReplicaConfig.DEFAULT, ports, LoneNode.ports(ports), new RecordingEffects<>(output -> {}));
         long before = heap();
 
         for (int i = 0; i < SyncPorts.MAX_TOMBSTONES; i++) {

@@ -2,6 +2,7 @@ package io.barrel.p2p.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class ContactSearchTests {
 
     private static final MembershipInput NOBODY = new MembershipInput.NoContact();
-    private static final MembershipOutput SEEK = new MembershipOutput.SeekContact();
-    private static final MembershipOutput SEEK_STRANGER = new MembershipOutput.SeekStranger();
+    private static final ProtocolOutput SEEK = new MembershipOutput.SeekContact();
+    private static final ProtocolOutput SEEK_STRANGER = new MembershipOutput.SeekStranger();
 
     private final Machine machine = Machine.started();
 
@@ -54,7 +55,7 @@ class ContactSearchTests {
         assertThat(sought.get(11) - sought.get(10)).isBetween(225_000L, 375_000L);
     }
 
-    private long waitFor(MembershipOutput output) {
+    private long waitFor(ProtocolOutput output) {
         long from = machine.now;
         do {
             machine.now += 50;

@@ -3,6 +3,8 @@ package io.barrel.p2p.membership;
 import static io.barrel.p2p.membership.Machine.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.HyParViewConfig.Optimize;
 import io.barrel.p2p.membership.MembershipMessage.Neighbor.Priority;
 import io.barrel.p2p.wire.NodeId;
@@ -64,10 +66,10 @@ class HyParViewPropertyTests {
         assertThat(run(seed)).isEqualTo(run(seed));
     }
 
-    private static List<MembershipOutput> run(long seed) {
+    private static List<ProtocolOutput> run(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         Machine machine = new Machine(HyParViewConfig.DEFAULT);
-        List<MembershipOutput> all = new ArrayList<>();
+        List<ProtocolOutput> all = new ArrayList<>();
         for (int i = 0; i < INPUTS; i++) {
             machine.handle(input(random, machine));
             all.addAll(machine.outputs);
@@ -86,13 +88,13 @@ class HyParViewPropertyTests {
         assertThat(views.passive()).hasSizeLessThanOrEqualTo(config.passiveSize());
         assertThat(machine.view.remembered()).isLessThanOrEqualTo(11);
         assertThat(machine.view.pending()).isLessThanOrEqualTo(2 * config.activeSize() + 8);
-        for (MembershipOutput output : machine.outputs) {
-            if (output instanceof MembershipOutput.Send send) {
+        for (ProtocolOutput output : machine.outputs) {
+            if (output instanceof RecordingEffects.Send send) {
                 assertThat(linked).contains(send.to());
                 // Otherwise a node that gets it would end the link with this one.
-                assertThat(MembershipCodec.decode(MembershipCodec.encode(send.message())))
-                        .contains(send.message());
-            } else if (output instanceof MembershipOutput.Connect connect) {
+                assertThat(MembershipCodec.decode(MembershipCodec.encode(send.message(MembershipMessage.class))))
+                        .contains(send.message(MembershipMessage.class));
+            } else if (output instanceof RecordingEffects.Connect connect) {
                 assertThat(connect.peer().node()).isNotEqualTo(Machine.SELF.node());
             }
         }
@@ -140,9 +142,9 @@ class HyParViewPropertyTests {
     }
 
     private static MembershipInput timer(RandomGenerator random, Machine machine) {
-        for (MembershipOutput output : machine.outputs) {
-            if (output instanceof MembershipOutput.Schedule schedule && random.nextBoolean()) {
-                return new MembershipInput.TimerFired(schedule.timer());
+        for (ProtocolOutput output : machine.outputs) {
+            if (output instanceof RecordingEffects.Schedule schedule && random.nextBoolean()) {
+                return new MembershipInput.TimerFired(schedule.timer(MembershipTimer.class));
             }
         }
         return new MembershipInput.TimerFired(
@@ -182,9 +184,9 @@ class HyParViewPropertyTests {
 
     /** Half of the time the edge of a proposal just sent, so that some are accepted. */
     private static long replyEdge(RandomGenerator random, Machine machine, long otherwise) {
-        for (MembershipOutput output : machine.outputs) {
+        for (ProtocolOutput output : machine.outputs) {
             if (random.nextBoolean()
-                    && output instanceof MembershipOutput.Send send
+                    && output instanceof RecordingEffects.Send send
                     && send.message() instanceof MembershipMessage.Neighbor proposal) {
                 return proposal.edge();
             }

@@ -10,6 +10,7 @@ import io.barrel.p2p.event.NodeJoined;
 import io.barrel.p2p.event.NodeLeft;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.MembershipInput.Loss;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect.Reason;
@@ -36,8 +37,8 @@ class HyParViewTests {
         assertThat(machine.outputs).contains(new MembershipOutput.SeekContact());
         machine.handle(new MembershipInput.NoContact());
         assertThat(machine.outputs)
-                .singleElement(as(type(MembershipOutput.Schedule.class)))
-                .extracting(MembershipOutput.Schedule::timer)
+                .singleElement(as(type(RecordingEffects.Schedule.class)))
+                .extracting(RecordingEffects.Schedule::timer)
                 .isEqualTo(new MembershipTimer.Maintain());
         machine.now += 1_300;
         machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Maintain()));

@@ -1,6 +1,8 @@
 package io.barrel.p2p.membership;
 
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.MembershipMessage.Neighbor.Priority;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -16,14 +18,19 @@ final class Machine {
 
     static final Peer SELF = peer("self");
 
-    final List<MembershipOutput> outputs = new ArrayList<>();
+    final List<ProtocolOutput> outputs = new ArrayList<>();
     final Map<NodeId, Long> rtts = new HashMap<>();
     final HyParView view;
     long now = 1_000;
     private long checkAt;
 
     Machine(HyParViewConfig config) {
-        view = new HyParView(SELF, config, new SplittableRandom(7), node -> rtts.getOrDefault(node, 0L), outputs::add);
+        view = new HyParView(
+                SELF,
+                config,
+                new SplittableRandom(7),
+                node -> rtts.getOrDefault(node, 0L),
+                new RecordingEffects<>(outputs::add));
     }
 
     static Machine started() {
@@ -40,8 +47,8 @@ final class Machine {
         outputs.clear();
         view.handle(input, now);
         outputs.stream()
-                .filter(MembershipOutput.Schedule.class::isInstance)
-                .map(MembershipOutput.Schedule.class::cast)
+                .filter(RecordingEffects.Schedule.class::isInstance)
+                .map(RecordingEffects.Schedule.class::cast)
                 .filter(schedule -> schedule.timer() instanceof MembershipTimer.Maintain)
                 .forEach(schedule -> checkAt = now + schedule.delayMillis());
         return this;
@@ -66,8 +73,8 @@ final class Machine {
 
     <T extends MembershipMessage> List<T> sent(String to, Class<T> type) {
         return outputs.stream()
-                .filter(MembershipOutput.Send.class::isInstance)
-                .map(MembershipOutput.Send.class::cast)
+                .filter(RecordingEffects.Send.class::isInstance)
+                .map(RecordingEffects.Send.class::cast)
                 .filter(send -> send.to().equals(peer(to).node()) && type.isInstance(send.message()))
                 .map(send -> type.cast(send.message()))
                 .toList();
@@ -93,6 +100,6 @@ final class Machine {
     }
 
     boolean connects(String to) {
-        return outputs.contains(new MembershipOutput.Connect(peer(to)));
+        return outputs.contains(new RecordingEffects.Connect(peer(to)));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.HyParViewConfig.Optimize;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect.Reason;
@@ -92,7 +93,7 @@ class NearerEdgesTests {
         assertThat(machine.connects("x")).isTrue();
         away("x", 60);
         machine.handle(new MembershipInput.LinkUp(peer("x")));
-        assertThat(machine.outputs).noneMatch(MembershipOutput.Send.class::isInstance);
+        assertThat(machine.outputs).noneMatch(RecordingEffects.Send.class::isInstance);
         assertThat(machine.view.pending()).isZero();
         assertThat(machine.passive()).contains("x");
     }
@@ -134,8 +135,8 @@ class NearerEdgesTests {
         for (int tries = 0; tries < 100 && !machine.connects(name); tries++) {
             machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Approach()));
             machine.outputs.stream()
-                    .filter(MembershipOutput.Connect.class::isInstance)
-                    .map(output -> ((MembershipOutput.Connect) output).peer())
+                    .filter(RecordingEffects.Connect.class::isInstance)
+                    .map(output -> ((RecordingEffects.Connect) output).peer())
                     .filter(other -> !other.equals(peer(name)))
                     .toList()
                     .forEach(other -> machine.handle(new MembershipInput.ConnectFailed(other.node(), false)));

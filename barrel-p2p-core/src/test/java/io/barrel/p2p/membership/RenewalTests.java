@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.MembershipInput.Loss;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect.Reason;
@@ -44,7 +45,7 @@ class RenewalTests {
     void viewWithRoomIsFilledRatherThanRotated() {
         machine.withActive("a", "b").receive("p", new Neighbor(9, Priority.LOW));
         machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Rotate()));
-        assertThat(machine.outputs).noneMatch(MembershipOutput.Connect.class::isInstance);
+        assertThat(machine.outputs).noneMatch(RecordingEffects.Connect.class::isInstance);
     }
 
     @Test
@@ -82,7 +83,7 @@ class RenewalTests {
         forget("x");
         machine.now += Remembered.RETENTION_MILLIS;
         machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Heal()));
-        assertThat(machine.outputs).noneMatch(MembershipOutput.Connect.class::isInstance);
+        assertThat(machine.outputs).noneMatch(RecordingEffects.Connect.class::isInstance);
         assertThat(machine.view.remembered()).isZero();
     }
 
@@ -131,8 +132,8 @@ class RenewalTests {
         assertThat(machine.view.remembered()).isZero();
         assertThat(machine.outputs)
                 .contains(
-                        new MembershipOutput.Cancel(new MembershipTimer.Heal()),
-                        new MembershipOutput.Cancel(new MembershipTimer.Rotate()));
+                        new RecordingEffects.Cancel(new MembershipTimer.Heal()),
+                        new RecordingEffects.Cancel(new MembershipTimer.Rotate()));
         machine.handle(new MembershipInput.TimerFired(new MembershipTimer.Heal()));
         assertThat(machine.outputs).isEmpty();
     }

@@ -6,6 +6,8 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.wire.BufferPool;
@@ -34,7 +36,7 @@ class ExchangeFuzzTests implements ExchangePorts {
             MessagingFailure.UNREACHABLE,
             MessagingFailure.REMOTE_ERROR);
 
-    private final List<ExchangeOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final List<Delivery> delivered = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
     private final Set<Call> ended = new HashSet<>();
@@ -46,8 +48,8 @@ class ExchangeFuzzTests implements ExchangePorts {
     private final Memory memory = new Memory(0);
 
     private final BufferPool pool = new BufferPool();
-    private final Exchange exchange =
-            new Exchange(MessagingConfig.DEFAULT, this, output -> outputs.add(ExchangeNet.kept(output)));
+    private final Exchange exchange = new Exchange(
+            MessagingConfig.DEFAULT, this, new RecordingEffects<>(output -> outputs.add(ExchangeNet.kept(output))));
     private long now;
 
     @Override
@@ -177,16 +179,16 @@ class ExchangeFuzzTests implements ExchangePorts {
     }
 
     private void carryOut() {
-        List<ExchangeOutput> done = List.copyOf(outputs);
+        List<ProtocolOutput> done = List.copyOf(outputs);
         outputs.clear();
-        for (ExchangeOutput output : done) {
-            if (output instanceof ExchangeOutput.SendTo send) {
-                assertThat(MessageCodec.decode(MessageCodec.encode(send.frame())))
-                        .contains(send.frame());
-                assertThat(send.frame().kind() == Kind.CASTS && !isCapable(send.to()))
+        for (ProtocolOutput output : done) {
+            if (output instanceof RecordingEffects.Send send) {
+                assertThat(MessageCodec.decode(MessageCodec.encode(send.message(MessageFrame.class))))
+                        .contains(send.message(MessageFrame.class));
+                assertThat(send.message(MessageFrame.class).kind() == Kind.CASTS && !isCapable(send.to()))
                         .as("several messages in a frame for a node that knows no such frame")
                         .isFalse();
-                epochs.put(send.to(), send.frame().epoch());
+                epochs.put(send.to(), send.message(MessageFrame.class).epoch());
             } else if (output instanceof ExchangeOutput.Deliver deliver) {
                 take(deliver.delivery());
                 deliver.delivery().begin();

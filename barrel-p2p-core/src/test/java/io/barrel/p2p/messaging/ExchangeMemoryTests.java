@@ -2,6 +2,7 @@ package io.barrel.p2p.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.ExchangeNet.Node;
@@ -238,9 +239,9 @@ class ExchangeMemoryTests {
 
         b.memory.received().giveBack(all);
         net.run(500);
-        assertThat(b.outputs(ExchangeOutput.SendTo.class))
-                .filteredOn(send -> send.frame().kind() == Kind.AGAIN)
-                .extracting(ExchangeOutput.SendTo::to)
+        assertThat(b.outputs(RecordingEffects.Send.class))
+                .filteredOn(send -> send.message(MessageFrame.class).kind() == Kind.AGAIN)
+                .extracting(RecordingEffects.Send::to)
                 .containsExactly(a.id, c.id);
     }
 

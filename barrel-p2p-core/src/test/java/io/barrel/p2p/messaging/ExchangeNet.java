@@ -1,5 +1,7 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.wire.BufferPool;
@@ -54,7 +56,7 @@ final class ExchangeNet {
         final Set<String> slow = new LinkedHashSet<>();
         final Deque<Delivery> before = new ArrayDeque<>();
         final List<String> handled = new ArrayList<>();
-        final List<ExchangeOutput> outputs = new ArrayList<>();
+        final List<ProtocolOutput> outputs = new ArrayList<>();
         final Map<Call, String> ended = new LinkedHashMap<>();
         final Map<Call, Runnable> whenEnded = new HashMap<>();
 
@@ -65,7 +67,7 @@ final class ExchangeNet {
 
         /** Takes what is for handlers, and learns what became of calls, in place of the handlers here. */
         @Nullable
-        Consumer<ExchangeOutput> handling;
+        Consumer<ProtocolOutput> handling;
 
         final BufferPool pool = new BufferPool();
 
@@ -87,7 +89,7 @@ final class ExchangeNet {
         Node(String name, MessagingConfig config, Memory memory) {
             id = NodeId.of(name + "@h");
             this.memory = memory;
-            exchange = new Exchange(config, this, output -> act(kept(output)));
+            exchange = new Exchange(config, this, new RecordingEffects<>(output -> act(kept(output))));
         }
 
         @Override
@@ -174,13 +176,13 @@ final class ExchangeNet {
                     : parts.stream().map(this::outcome).distinct().collect(Collectors.joining(","));
         }
 
-        <T extends ExchangeOutput> List<T> outputs(Class<T> type) {
+        <T extends ProtocolOutput> List<T> outputs(Class<T> type) {
             return outputs.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
         List<MessageFrame> sent(Kind kind) {
-            return outputs(ExchangeOutput.SendTo.class).stream()
-                    .map(ExchangeOutput.SendTo::frame)
+            return outputs(RecordingEffects.Send.class).stream()
+                    .map(send -> send.message(MessageFrame.class))
                     .filter(frame -> frame.kind() == kind)
                     .toList();
         }
@@ -196,9 +198,9 @@ final class ExchangeNet {
             run(before.remove());
         }
 
-        private void act(ExchangeOutput output) {
+        private void act(ProtocolOutput output) {
             outputs.add(output);
-            if (output instanceof ExchangeOutput.SendTo send) {
+            if (output instanceof RecordingEffects.Send send) {
                 room--;
                 transmit(this, send);
             } else if (handling != null
@@ -213,9 +215,11 @@ final class ExchangeNet {
                     String conversation = deliver.delivery().queue().toString();
                     later(after(conversation, random.nextInt(3)) - now, () -> run(deliver.delivery()));
                 }
-            } else if (output instanceof ExchangeOutput.Schedule schedule) {
-                later(schedule.delayMillis(), () -> handle(new ExchangeInput.TimerFired(schedule.timer())));
-            } else if (output instanceof ExchangeOutput.Connect connect) {
+            } else if (output instanceof RecordingEffects.Schedule schedule) {
+                later(
+                        schedule.delayMillis(),
+                        () -> handle(new ExchangeInput.TimerFired(schedule.timer(ExchangeTimer.class))));
+            } else if (output instanceof ExchangeOutput.LinkNeeded connect) {
                 later(5, () -> connect(this, nodes.get(connect.peer())));
             } else if (output instanceof ExchangeOutput.Completed completed) {
                 end(completed.call(), "ok " + text(completed.reply()));
@@ -289,14 +293,14 @@ final class ExchangeNet {
         events.add(new Event(now + delay, number++, action));
     }
 
-    private void transmit(Node from, ExchangeOutput.SendTo send) {
+    private void transmit(Node from, RecordingEffects.Send send) {
         Node to = nodes.get(send.to());
         String pair = key(from.id, send.to());
         if (to == null || !links.contains(pair)) {
             return;
         }
         int generation = generations.getOrDefault(pair, 0);
-        ByteBuffer encoded = MessageCodec.encode(send.frame());
+        ByteBuffer encoded = MessageCodec.encode(send.message(MessageFrame.class));
         String way = from.id + " " + to.id + " " + send.lane() + " " + generation;
         long arrival = after(way, 1 + random.nextInt(5));
         events.add(new Event(arrival, number++, () -> {
@@ -381,9 +385,10 @@ final class ExchangeNet {
     }
 
     /** An output that may be kept when the exchange has gone on. */
-    static ExchangeOutput kept(ExchangeOutput output) {
-        return output instanceof ExchangeOutput.SendTo send
-                ? new ExchangeOutput.SendTo(send.to(), send.lane(), send.frame().onHeap())
+    static ProtocolOutput kept(ProtocolOutput output) {
+        return output instanceof RecordingEffects.Send send
+                ? new RecordingEffects.Send(
+                        send.to(), send.lane(), send.message(MessageFrame.class).onHeap())
                 : output;
     }
 }

@@ -50,7 +50,7 @@ class ExchangeTests {
         }
         b.handlers.add("other");
         net.run(200);
-        assertThat(a.outputs(ExchangeOutput.Connect.class)).hasSize(1);
+        assertThat(a.outputs(ExchangeOutput.LinkNeeded.class)).hasSize(1);
         assertThat(calls).allSatisfy(call -> assertThat(a.outcome(call)).startsWith("ok "));
     }
 

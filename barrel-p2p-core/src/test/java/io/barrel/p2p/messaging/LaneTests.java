@@ -2,6 +2,7 @@ package io.barrel.p2p.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.messaging.ExchangeNet.Node;
 import java.util.List;
 import java.util.Set;
@@ -26,9 +27,9 @@ class LaneTests {
 
     /** The lanes of the frames that a node has sent to an address, in order. */
     private static List<Integer> lanes(Node node, String address) {
-        return node.outputs(ExchangeOutput.SendTo.class).stream()
-                .filter(sent -> sent.frame().address().equals(address))
-                .map(ExchangeOutput.SendTo::lane)
+        return node.outputs(RecordingEffects.Send.class).stream()
+                .filter(sent -> sent.message(MessageFrame.class).address().equals(address))
+                .map(RecordingEffects.Send::lane)
                 .toList();
     }
 
@@ -83,8 +84,8 @@ class LaneTests {
             a.handle(new ExchangeInput.Drained(b.id, lane));
         }
 
-        assertThat(a.outputs(ExchangeOutput.SendTo.class))
-                .extracting(sent -> sent.frame().address())
+        assertThat(a.outputs(RecordingEffects.Send.class))
+                .extracting(sent -> sent.message(MessageFrame.class).address())
                 .containsExactly("much", other, "much");
     }
 }

@@ -4,6 +4,7 @@ import static io.barrel.p2p.messaging.ExchangeNet.bytes;
 import static io.barrel.p2p.messaging.ExchangeNet.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.messaging.ExchangeNet.Node;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -97,7 +98,7 @@ class NestedExchangeTests {
             return send(from, task, null, () -> {});
         }
 
-        private void take(Node node, ExchangeOutput output) {
+        private void take(Node node, ProtocolOutput output) {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 Deque<Delivery> queue =
                         inTurn.computeIfAbsent(deliver.delivery().queue(), conversation -> new ArrayDeque<>());

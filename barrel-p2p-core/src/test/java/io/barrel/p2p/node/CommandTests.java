@@ -2,9 +2,11 @@ package io.barrel.p2p.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.MapCommand;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.shaded.protobuf.ByteString;
@@ -19,7 +21,7 @@ class CommandTests {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
-    private final List<NodeOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final NodeMachine machine =
             TestNodes.node(1, () -> 1_700_000_000_000L, new SplittableRandom(1), outputs::add);
 
@@ -27,8 +29,8 @@ class CommandTests {
         outputs.clear();
         machine.handle(new NodeInput.Told(command), 1);
         return outputs.stream()
-                .filter(NodeOutput.Answered.class::isInstance)
-                .map(NodeOutput.Answered.class::cast)
+                .filter(PartOutput.Answered.class::isInstance)
+                .map(PartOutput.Answered.class::cast)
                 .filter(answered -> answered.command() == command)
                 .reduce((one, another) -> {
                     throw new AssertionError("answered twice");
@@ -71,8 +73,8 @@ class CommandTests {
         machine.handle(new NodeInput.Told(several), 1);
 
         assertThat(outputs)
-                .filteredOn(NodeOutput.Answered.class::isInstance)
-                .extracting(output -> ((NodeOutput.Answered) output).command())
+                .filteredOn(PartOutput.Answered.class::isInstance)
+                .extracting(output -> ((PartOutput.Answered) output).command())
                 .isEqualTo(several);
         assertThat(machine.gossip().status().cachedMessages())
                 .as("one of the services and one of the map")

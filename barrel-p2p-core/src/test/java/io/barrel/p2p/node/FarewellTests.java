@@ -2,7 +2,11 @@ package io.barrel.p2p.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.membership.MembershipMessage.Disconnect.Reason;
@@ -24,7 +28,7 @@ class FarewellTests {
     private static final long WALL = 1_767_225_600_000L;
     private static final long INCARNATION = WALL << 16;
 
-    private final List<NodeOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final NodeMachine machine = TestNodes.node(INCARNATION, () -> WALL, new SplittableRandom(3), outputs::add);
     private long now = 1_000;
 
@@ -57,7 +61,7 @@ class FarewellTests {
     }
 
     private void receive(String from, MembershipMessage message) {
-        handle(new NodeInput.Received(peer(from), new NodeMessage.OfMembership(message)));
+        handle(new NodeInput.Received(peer(from), message));
     }
 
     private void leave() {
@@ -78,29 +82,29 @@ class FarewellTests {
 
     private List<Long> questions(String to) {
         return sentTo(to)
-                .filter(of -> of.frame().message() instanceof GossipMessage.Graft)
-                .map(of -> of.frame().edge())
+                .filter(of -> of.message() instanceof GossipMessage.Graft)
+                .map(of -> of.edge())
                 .toList();
     }
 
     private long news(String to) {
         return sentTo(to)
-                .filter(of -> of.frame().message() instanceof GossipMessage.Push)
+                .filter(of -> of.message() instanceof GossipMessage.Push)
                 .count();
     }
 
-    private Stream<NodeMessage.OfGossip> sentTo(String to) {
+    private Stream<GossipFrame> sentTo(String to) {
         return outputs.stream()
-                .filter(output -> output instanceof NodeOutput.Send send
+                .filter(output -> output instanceof RecordingEffects.Send send
                         && send.to().equals(peer(to).node())
-                        && send.message() instanceof NodeMessage.OfGossip)
-                .map(output -> (NodeMessage.OfGossip) ((NodeOutput.Send) output).message());
+                        && send.message() instanceof GossipFrame)
+                .map(output -> (GossipFrame) ((RecordingEffects.Send) output).message(ProtocolMessage.class));
     }
 
     private List<String> dialled() {
         return outputs.stream()
-                .filter(NodeOutput.Connect.class::isInstance)
-                .map(output -> ((NodeOutput.Connect) output).peer().node().name())
+                .filter(RecordingEffects.Connect.class::isInstance)
+                .map(output -> ((RecordingEffects.Connect) output).peer().node().name())
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.barrel.p2p.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.replica.MapPart;
@@ -28,7 +29,7 @@ class NodeClockTests {
     private static final NodeId PEER = NodeId.of("peer@h");
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
 
-    private final List<NodeOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private long ahead = HOUR;
     private long now;
     private final NodeMachine machine =

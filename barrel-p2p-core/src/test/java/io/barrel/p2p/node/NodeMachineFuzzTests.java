@@ -12,7 +12,12 @@ import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
 import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.gossip.GossipOutput;
 import io.barrel.p2p.gossip.MessageId;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.membership.MembershipMessage.Neighbor.Priority;
@@ -60,8 +65,8 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
 
     private static final NodeId FAR = NodeId.of("far@h");
 
-    private final List<NodeOutput> outputs = new ArrayList<>();
-    private final Set<NodeTimer> timers = new LinkedHashSet<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final Set<ProtocolTimer> timers = new LinkedHashSet<>();
     private final Set<NodeId> linked = new HashSet<>();
     private ReplicaMessage asked = FuzzedReplica.none();
     private long now;
@@ -142,7 +147,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         if (timers.isEmpty()) {
             return Optional.empty();
         }
-        NodeTimer timer = random.any(List.copyOf(timers));
+        ProtocolTimer timer = random.any(List.copyOf(timers));
         timers.remove(timer);
         return Optional.of(new NodeInput.TimerFired(timer));
     }
@@ -165,17 +170,16 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
                                 Protocols.RELAY,
                                 99)),
                         ByteBuffer.wrap(random.bytes(200)));
-            case 1 -> NodeFrames.encode(new NodeMessage.OfMembership(overlay(random)));
-            case 2, 3 ->
-                NodeFrames.encode(new NodeMessage.OfGossip(new GossipFrame(random.nextInt(3), push(random, from))));
-            case 4 -> NodeFrames.encode(new NodeMessage.OfExchange(message(random)));
-            case 5 -> NodeFrames.encode(new NodeMessage.OfRelay(relayed(random, from)));
+            case 1 -> NodeFrames.encode(overlay(random));
+            case 2, 3 -> NodeFrames.encode(new GossipFrame(random.nextInt(3), push(random, from)));
+            case 4 -> NodeFrames.encode(message(random));
+            case 5 -> NodeFrames.encode(relayed(random, from));
             default -> {
                 FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
                 ReplicaMessage said = Hostile.decoded(() -> hostile.message(asked))
                         .flatMap(message -> message)
                         .orElse(asked);
-                yield NodeFrames.encode(new NodeMessage.OfReplica(new ReplicaFrame(random.any(REPLICAS), said)));
+                yield NodeFrames.encode(new ReplicaFrame(random.any(REPLICAS), said));
             }
         };
     }
@@ -271,26 +275,22 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
     }
 
     private void carryOut() {
-        for (NodeOutput output : outputs) {
-            if (output instanceof NodeOutput.SendOn send) {
-                assertThat(send.to()).isNotEqualTo(SELF.node());
-                assertThat(NodeFrames.decode(came(NodeFrames.encode(send.message()))))
-                        .contains(send.message());
-            } else if (output instanceof NodeOutput.OfExchange of
-                    && of.output() instanceof ExchangeOutput.Deliver deliver) {
+        for (ProtocolOutput output : outputs) {
+            if (output instanceof ExchangeOutput.Deliver deliver) {
                 assertThat(deliver.delivery().message().address()).isEqualTo(ADDRESS);
-            } else if (output instanceof NodeOutput.Send send) {
-                if (send.message() instanceof NodeMessage.OfReplica of) {
-                    asked = of.frame().message();
+            } else if (output instanceof RecordingEffects.Send send) {
+                if (send.message() instanceof ReplicaFrame of) {
+                    asked = of.message();
                 }
                 assertThat(send.to()).isNotEqualTo(SELF.node());
-                assertThat(NodeFrames.decode(came(NodeFrames.encode(send.message()))))
-                        .contains(send.message());
-            } else if (output instanceof NodeOutput.Schedule schedule) {
-                timers.add(schedule.timer());
-            } else if (output instanceof NodeOutput.Cancel cancel) {
+                assertThat(NodeFrames.decode(came(NodeFrames.encode(send.message(ProtocolMessage.class)))))
+                        .get()
+                        .isEqualTo(send.message());
+            } else if (output instanceof RecordingEffects.Schedule schedule) {
+                timers.add(schedule.timer(ProtocolTimer.class));
+            } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
-            } else if (output instanceof NodeOutput.Deliver deliver) {
+            } else if (output instanceof GossipOutput.Deliver deliver) {
                 assertThat(deliver.broadcast().topic()).isIn("t", "unknown");
             }
         }

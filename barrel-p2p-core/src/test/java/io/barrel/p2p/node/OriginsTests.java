@@ -9,6 +9,8 @@ import io.barrel.p2p.gossip.GossipOutput;
 import io.barrel.p2p.gossip.GossipTimer;
 import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.gossip.Plumtree;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -26,10 +28,10 @@ class OriginsTests {
     private static final Duration KEPT = Duration.ofMinutes(1);
     private static final long BEGIN = 500_000;
 
-    private final List<GossipOutput> gossiped = new ArrayList<>();
-    private final List<NodeOutput> outputs = new ArrayList<>();
-    private final Plumtree gossip =
-            new Plumtree(SELF, GossipConfig.DEFAULT, new SplittableRandom(1), node -> false, gossiped::add);
+    private final List<ProtocolOutput> gossiped = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final Plumtree gossip = new Plumtree(
+            SELF, GossipConfig.DEFAULT, new SplittableRandom(1), node -> false, new RecordingEffects<>(gossiped::add));
     private final Origins origins = new Origins(SELF, gossip, KEPT, outputs::add);
 
     private void receive(NodeId from, NodeId origin, int round, long now) {
@@ -112,8 +114,8 @@ class OriginsTests {
         gossip.handle(new GossipInput.NeighborUp(PEER), BEGIN);
         gossip.handle(new GossipInput.TimerFired(new GossipTimer.Flush()), BEGIN);
         MessageId id = gossiped.stream()
-                .filter(GossipOutput.Send.class::isInstance)
-                .map(output -> ((GossipOutput.Send) output).message())
+                .filter(RecordingEffects.Send.class::isInstance)
+                .map(output -> ((RecordingEffects.Send) output).message())
                 .map(GossipMessage.IHave.class::cast)
                 .findFirst()
                 .orElseThrow()

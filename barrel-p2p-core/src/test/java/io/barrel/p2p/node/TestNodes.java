@@ -1,6 +1,8 @@
 package io.barrel.p2p.node;
 
 import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.MessagingConfig;
@@ -69,7 +71,8 @@ final class TestNodes {
     private TestNodes() {}
 
     /** A node without links. */
-    static NodeMachine node(long incarnation, LongSupplier wall, RandomGenerator random, Consumer<NodeOutput> outputs) {
+    static NodeMachine node(
+            long incarnation, LongSupplier wall, RandomGenerator random, Consumer<ProtocolOutput> outputs) {
         return node(incarnation, wall, ALONE, random, outputs);
     }
 
@@ -78,7 +81,7 @@ final class TestNodes {
             LongSupplier wall,
             NodeLinks links,
             RandomGenerator random,
-            Consumer<NodeOutput> outputs) {
+            Consumer<ProtocolOutput> outputs) {
         NodePorts ports = new NodePorts(
                 node -> 0,
                 links,
@@ -88,7 +91,7 @@ final class TestNodes {
                 random,
                 random,
                 new Memory(Long.MAX_VALUE));
-        return new NodeMachine(settings(incarnation), ports, outputs);
+        return new NodeMachine(settings(incarnation), ports, new RecordingEffects<>(outputs));
     }
 
     static NodeSettings settings(long incarnation, PartConfig... parts) {

@@ -3,6 +3,8 @@ package io.barrel.p2p.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
@@ -20,12 +22,12 @@ class PacketRelayTests {
     private static final ByteBuffer PACKET = ByteBuffer.wrap(new byte[] {1, 2, 3});
 
     private final LinkedNodes nodes = new LinkedNodes();
-    private final List<RelayOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final List<Route> broken = new ArrayList<>();
     private PacketRelay relay = relayOf(R);
 
     private PacketRelay relayOf(NodeId self) {
-        return new PacketRelay(self, nodes, outputs::add, broken::add);
+        return new PacketRelay(self, nodes, new RecordingEffects<>(outputs::add), broken::add);
     }
 
     @Test
@@ -34,9 +36,10 @@ class PacketRelayTests {
 
         relay.received(A, new RelayMessage.Packet(ROUTE, 1, PACKET), 0);
 
-        assertThat(outputs).singleElement().isInstanceOfSatisfying(RelayOutput.Pass.class, pass -> {
+        assertThat(outputs).singleElement().isInstanceOfSatisfying(RecordingEffects.Send.class, pass -> {
             assertThat(pass.to()).isEqualTo(B);
-            assertThat(pass.packet()).isEqualTo(new RelayMessage.Packet(ROUTE, 2, PACKET));
+            assertThat(pass.lane()).isNotEqualTo(RecordingEffects.Send.CONTROL);
+            assertThat(pass.message()).isEqualTo(new RelayMessage.Packet(ROUTE, 2, PACKET));
         });
     }
 
@@ -57,7 +60,7 @@ class PacketRelayTests {
 
         assertThat(outputs)
                 .containsExactly(
-                        new RelayOutput.PacketDropped(), new RelayOutput.SendTo(A, new RelayMessage.Lost(ROUTE, 0)));
+                        new RelayOutput.PacketDropped(), new RecordingEffects.Send(A, new RelayMessage.Lost(ROUTE, 0)));
     }
 
     @Test

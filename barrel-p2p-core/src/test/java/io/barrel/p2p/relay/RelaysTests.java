@@ -2,6 +2,8 @@ package io.barrel.p2p.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -21,17 +23,18 @@ class RelaysTests {
     private static final Route ROUTE = new Route(List.of(SELF, NEIGHBOUR, FAR.node()));
 
     private final LinkedNodes nodes = new LinkedNodes(FAR);
-    private final List<RelayOutput> outputs = new ArrayList<>();
-    private final Relays relays = new Relays(SELF, RelayConfig.DEFAULT, nodes, new SplittableRandom(5), outputs::add);
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final Relays relays =
+            new Relays(SELF, RelayConfig.DEFAULT, nodes, new SplittableRandom(5), new RecordingEffects<>(outputs::add));
 
     @BeforeEach
     void linkTheNeighbour() {
         nodes.linked.add(NEIGHBOUR);
     }
 
-    private List<RelayOutput> taken() {
-        List<RelayOutput> taken = outputs.stream()
-                .filter(output -> !(output instanceof RelayOutput.Schedule))
+    private List<ProtocolOutput> taken() {
+        List<ProtocolOutput> taken = outputs.stream()
+                .filter(output -> !(output instanceof RecordingEffects.Schedule))
                 .toList();
         outputs.clear();
         return taken;
@@ -40,8 +43,8 @@ class RelaysTests {
     /** The neighbour answers the question for a route. */
     private void answer(boolean found) {
         RelayMessage.Request request = outputs.stream()
-                .filter(RelayOutput.SendTo.class::isInstance)
-                .map(output -> (RelayMessage.Request) ((RelayOutput.SendTo) output).message())
+                .filter(RecordingEffects.Send.class::isInstance)
+                .map(output -> (RelayMessage.Request) ((RecordingEffects.Send) output).message(RelayMessage.class))
                 .findFirst()
                 .orElseThrow();
         outputs.clear();
@@ -60,7 +63,7 @@ class RelaysTests {
     @Test
     void nodeThatCannotBeDialledIsLinkedOverOthers() {
         relays.connect(FAR, 0);
-        assertThat(taken()).containsExactly(new RelayOutput.Connect(FAR));
+        assertThat(taken()).containsExactly(new RecordingEffects.Connect(FAR));
         relays.connectFailed(FAR.node(), false, "nothing answered", 0);
         answer(true);
 
@@ -96,7 +99,7 @@ class RelaysTests {
 
         relays.connectFailed(FAR.node(), false, "too late", 0);
 
-        assertThat(taken()).containsExactly(new RelayOutput.Connect(FAR));
+        assertThat(taken()).containsExactly(new RecordingEffects.Connect(FAR));
     }
 
     @Test
@@ -115,7 +118,7 @@ class RelaysTests {
         relays.fired(new RelayTimer.Renew(), 60_000);
         assertThat(outputs)
                 .contains(new RelayOutput.Renew(FAR.node()))
-                .hasAtLeastOneElementOfType(RelayOutput.Schedule.class);
+                .hasAtLeastOneElementOfType(RecordingEffects.Schedule.class);
         outputs.clear();
 
         relays.linked(FAR.node(), null, 60_000);
@@ -128,12 +131,12 @@ class RelaysTests {
     @Test
     void anotherNodeLearnsWhetherThisOneReachesAThird() {
         relays.received(NEIGHBOUR, new RelayMessage.Request(7, FAR.node(), 3, List.of(NEIGHBOUR)), 0);
-        assertThat(taken()).containsExactly(new RelayOutput.Connect(FAR));
+        assertThat(taken()).containsExactly(new RecordingEffects.Connect(FAR));
 
         relays.linked(FAR.node(), null, 0);
 
         assertThat(taken())
-                .containsExactly(new RelayOutput.SendTo(
+                .containsExactly(new RecordingEffects.Send(
                         NEIGHBOUR, new RelayMessage.Reply(7, true, List.of(NEIGHBOUR, SELF, FAR.node()))));
     }
 }

@@ -6,6 +6,8 @@ import com.code_intelligence.jazzer.api.FuzzedDataProvider;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
@@ -31,7 +33,7 @@ class RouterFuzzTests implements RouterPorts {
     private final Set<NodeId> linked = new LinkedHashSet<>();
     private final Set<NodeId> sought = new HashSet<>();
     private final Map<NodeId, Long> ids = new HashMap<>();
-    private final List<RouterOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
 
     @Override
     public boolean isLinked(NodeId node) {
@@ -50,7 +52,7 @@ class RouterFuzzTests implements RouterPorts {
     }
 
     private void play(FuzzedRandom random) {
-        Router router = new Router(SELF, CONFIG, this, random, outputs::add);
+        Router router = new Router(SELF, CONFIG, this, random, new RecordingEffects<>(outputs::add));
         long now = 0;
         while (random.hasMore()) {
             now += random.nextInt(4) == 0 ? random.nextInt(20_000) : 0;
@@ -89,11 +91,12 @@ class RouterFuzzTests implements RouterPorts {
         } catch (MalformedInputException e) {
             assertThat(input).isInstanceOfAny(RouterInput.Asked.class, RouterInput.Answered.class);
         }
-        List<RouterOutput> done = List.copyOf(outputs);
+        List<ProtocolOutput> done = List.copyOf(outputs);
         outputs.clear();
-        for (RouterOutput output : done) {
-            if (output instanceof RouterOutput.SendTo send) {
-                assertThat(RelayCodec.decode(RelayCodec.encode(send.message()))).contains(send.message());
+        for (ProtocolOutput output : done) {
+            if (output instanceof RecordingEffects.Send send) {
+                assertThat(RelayCodec.decode(RelayCodec.encode(send.message(RelayMessage.class))))
+                        .contains(send.message(RelayMessage.class));
                 if (send.message() instanceof RelayMessage.Request request
                         && request.visited().equals(List.of(SELF))) {
                     ids.put(request.target(), request.id());
@@ -103,7 +106,7 @@ class RouterFuzzTests implements RouterPorts {
                 assertThat(sought.remove(found.route().target())).isTrue();
             } else if (output instanceof RouterOutput.NotFound notFound) {
                 assertThat(sought.remove(notFound.target())).isTrue();
-            } else if (output instanceof RouterOutput.Connect connect) {
+            } else if (output instanceof RouterOutput.LinkNeeded connect) {
                 assertThat(connect.node()).isNotEqualTo(SELF);
             }
         }

@@ -1,5 +1,7 @@
 package io.barrel.p2p.relay;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
 import java.util.ArrayDeque;
@@ -37,7 +39,13 @@ final class RouterNet {
         for (String name : names) {
             NodeId node = node(name);
             routers.put(
-                    node, new Router(node, config, new View(node), new Random(seed), output -> carryOut(node, output)));
+                    node,
+                    new Router(
+                            node,
+                            config,
+                            new View(node),
+                            new Random(seed),
+                            new RecordingEffects<>(output -> carryOut(node, output))));
         }
     }
 
@@ -95,11 +103,11 @@ final class RouterNet {
         }
     }
 
-    private void carryOut(NodeId at, RouterOutput output) {
-        if (output instanceof RouterOutput.SendTo send) {
-            sent.add(send.message());
+    private void carryOut(NodeId at, ProtocolOutput output) {
+        if (output instanceof RecordingEffects.Send send) {
+            sent.add(send.message(RelayMessage.class));
             deliver(at, send);
-        } else if (output instanceof RouterOutput.Connect connect) {
+        } else if (output instanceof RouterOutput.LinkNeeded connect) {
             if (dialsEnd) {
                 boolean reached = canReach(at, connect.node());
                 if (reached) {
@@ -113,12 +121,12 @@ final class RouterNet {
             notFound.add(of.target());
         } else if (output instanceof RouterOutput.Dropped of) {
             dropped.add(of.from());
-        } else if (output instanceof RouterOutput.Schedule schedule) {
-            timers.put(at, schedule.timer());
+        } else if (output instanceof RecordingEffects.Schedule schedule) {
+            timers.put(at, schedule.timer(RouterTimer.class));
         }
     }
 
-    private void deliver(NodeId from, RouterOutput.SendTo send) {
+    private void deliver(NodeId from, RecordingEffects.Send send) {
         if (!isLinked(from, send.to())) {
             return;
         }

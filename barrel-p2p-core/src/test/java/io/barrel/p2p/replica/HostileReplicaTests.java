@@ -6,6 +6,8 @@ import static io.barrel.p2p.replica.Net.entry;
 import static io.barrel.p2p.replica.Net.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.ReplicaInput.NeighborUp;
 import io.barrel.p2p.replica.ReplicaInput.Received;
 import io.barrel.p2p.replica.ReplicaMessage.Branch;
@@ -20,7 +22,6 @@ import io.barrel.p2p.replica.ReplicaMessage.Leaf;
 import io.barrel.p2p.replica.ReplicaMessage.Push;
 import io.barrel.p2p.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.replica.ReplicaMessage.Range;
-import io.barrel.p2p.replica.ReplicaOutput.SendTo;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -40,8 +41,9 @@ class HostileReplicaTests {
 
     private static final NodeId EVIL = node("evil");
 
-    private final List<ReplicaOutput> outputs = new ArrayList<>();
-    private final Replica replica = new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), outputs::add);
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final Replica replica =
+            new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
     private long now;
 
     private void handle(ReplicaInput input) {
@@ -55,8 +57,10 @@ class HostileReplicaTests {
 
     private Optional<ReplicaMessage> sent() {
         return outputs.stream()
-                .filter(SendTo.class::isInstance)
-                .map(output -> ((SendTo) output).message())
+                .filter(RecordingEffects.Send.class::isInstance)
+                .map(output -> ((RecordingEffects.Send) output)
+                        .message(ReplicaEnvelope.class)
+                        .message())
                 .findFirst();
     }
 
@@ -244,7 +248,8 @@ class HostileReplicaTests {
         receive(request instanceof Compare compare ? differing(compare, random.nextLong()) : nothing(request));
         assertThat(replica.sessionsTimedOut()).isEqualTo(1);
         assertThat(outputs)
-                .anyMatch(output -> output instanceof SendTo send && send.to().equals(node("next")));
+                .anyMatch(output -> output instanceof RecordingEffects.Send send
+                        && send.to().equals(node("next")));
     }
 
     @Test
@@ -271,15 +276,18 @@ class HostileReplicaTests {
         victim.handle(new NeighborUp(EVIL));
         for (int i = 0; i < 200; i++) {
             int before = victim.outputs.size();
-            List<SendTo> sends = victim.outputs(SendTo.class);
-            ReplicaMessage last = sends.get(sends.size() - 1).message();
+            List<RecordingEffects.Send> sends = victim.outputs(RecordingEffects.Send.class);
+            ReplicaMessage last =
+                    sends.get(sends.size() - 1).message(ReplicaEnvelope.class).message();
             ReplicaMessage message = random(random, random.nextInt(4) == 0 ? 5 : last.session(), last, entries);
             victim.handle(new Received(EVIL, message));
-            List<ReplicaOutput> outputs = victim.outputs.subList(before, victim.outputs.size());
-            assertThat(outputs.stream().filter(SendTo.class::isInstance)).hasSizeLessThanOrEqualTo(1);
-            for (ReplicaOutput output : outputs) {
-                if (output instanceof SendTo send) {
-                    ReplicaFrame frame = new ReplicaFrame("r", send.message());
+            List<ProtocolOutput> outputs = victim.outputs.subList(before, victim.outputs.size());
+            assertThat(outputs.stream().filter(RecordingEffects.Send.class::isInstance))
+                    .hasSizeLessThanOrEqualTo(1);
+            for (ProtocolOutput output : outputs) {
+                if (output instanceof RecordingEffects.Send send) {
+                    ReplicaFrame frame = new ReplicaFrame(
+                            "r", send.message(ReplicaEnvelope.class).message());
                     assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
                 }
             }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.Net.Node;
 import io.barrel.p2p.replica.ReplicaInput.Delta;
 import io.barrel.p2p.replica.ReplicaOutput.Broadcast;
@@ -204,12 +206,12 @@ class LwwMapTests {
                 node("a"),
                 new HybridClock(() -> wall[0], Duration.ofMinutes(1)),
                 new SplittableRandom(1),
-                output -> {
+                new RecordingEffects<>(output -> {
                     if (output instanceof Changed changed && changed.after() == null && expired[0]++ == 0) {
                         boolean first = map[0].replica().get(bytes("k")) == null;
                         map[0].put(bytes(first ? "l" : "k"), bytes("anew"), 0);
                     }
-                });
+                }));
         for (String key : List.of("k", "l")) {
             map[0].put(bytes(key), bytes("v"), 0);
             map[0].remove(bytes(key), 0);
@@ -295,7 +297,7 @@ class LwwMapTests {
                 ReplicaConfig.DEFAULT,
                 new LwwPolicy(clock, Duration.ofDays(1).toMillis(), LwwRules.NONE, false),
                 new SplittableRandom(1),
-                output -> {},
+                new RecordingEffects<>(output -> {}),
                 400);
         for (int i = 0; i < 200; i++) {
             net.run(SECOND.multipliedBy(10));
@@ -336,9 +338,10 @@ class LwwMapTests {
     @Test
     void whatIsHeldOfTheFutureIsDatedAnewAndGivesWay() {
         long[] wall = {EPOCH + 3_600_000};
-        List<ReplicaOutput> outputs = new ArrayList<>();
+        List<ProtocolOutput> outputs = new ArrayList<>();
         HybridClock clock = new HybridClock(() -> wall[0], Duration.ofMinutes(1));
-        LwwMap map = new LwwMap(ReplicaConfig.DEFAULT, node("a"), clock, new SplittableRandom(1), outputs::add);
+        LwwMap map = new LwwMap(
+                ReplicaConfig.DEFAULT, node("a"), clock, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
         map.put(bytes("own"), bytes("mine"), 0);
         map.handle(new Delta(node("b"), List.of(written(wall[0], "b", "k", "ahead"))), 0);
         map.handle(new Delta(node("b"), List.of(written(wall[0], "b", "l", "ahead"))), 0);

@@ -7,6 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -19,7 +21,7 @@ class MapPartFuzzTests {
     private static final String MAP = "m";
     private static final NodeId PEER = Net.node("peer");
 
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private ReplicaMessage asked = FuzzedReplica.none();
     private long now;
 
@@ -31,7 +33,8 @@ class MapPartFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> Net.EPOCH + now, Duration.ofMinutes(1));
-        MapPart part = new MapPart(MAP, ReplicaConfig.DEFAULT, Net.node("self"), clock, random, outputs::add);
+        MapPart part = new MapPart(
+                MAP, ReplicaConfig.DEFAULT, Net.node("self"), clock, random, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             now += random.nextInt(4) == 0 ? random.nextInt(60_000) : 0;
@@ -41,9 +44,9 @@ class MapPartFuzzTests {
                 part.handle(input(random, hostile), now);
                 assertThat(outputs).noneMatch(PartOutput.Answered.class::isInstance);
             }
-            for (PartOutput output : outputs) {
-                if (output instanceof ReplicaOutput.SendTo send) {
-                    asked = send.message();
+            for (ProtocolOutput output : outputs) {
+                if (output instanceof RecordingEffects.Send send) {
+                    asked = send.message(ReplicaEnvelope.class).message();
                 }
             }
             outputs.clear();

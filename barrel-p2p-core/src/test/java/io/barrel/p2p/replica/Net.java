@@ -1,6 +1,8 @@
 package io.barrel.p2p.replica;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
@@ -72,7 +74,7 @@ final class Net {
         final HybridClock clock;
         final LwwMap map;
         final Replica replica;
-        final List<ReplicaOutput> outputs = new ArrayList<>();
+        final List<ProtocolOutput> outputs = new ArrayList<>();
         final Map<ReplicaTimer, Long> timers = new HashMap<>();
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final List<ReplicaEntry> setAside = new ArrayList<>();
@@ -94,8 +96,12 @@ final class Net {
         private Node(String name, boolean lww, ReplicaPolicy policy, int maxEntries, boolean durable) {
             id = node(name);
             clock = new HybridClock(() -> EPOCH + now + skew, Duration.ofMinutes(1));
-            map = durable ? durableMap() : new LwwMap(config, id, clock, random.split(), this::act);
-            replica = lww ? map.replica() : new Replica(config, policy, random.split(), this::act, maxEntries);
+            map = durable
+                    ? durableMap()
+                    : new LwwMap(config, id, clock, random.split(), new RecordingEffects<>(this::act));
+            replica = lww
+                    ? map.replica()
+                    : new Replica(config, policy, random.split(), new RecordingEffects<>(this::act), maxEntries);
         }
 
         private LwwMap durableMap() {
@@ -109,7 +115,7 @@ final class Net {
                     20_000,
                     () -> !neighbours.isEmpty(),
                     () -> hasPeers || !neighbours.isEmpty());
-            return new LwwMap(config, ports, sync, rules, this::act);
+            return new LwwMap(config, ports, sync, rules, new RecordingEffects<>(this::act));
         }
 
         boolean isSynchronized() {
@@ -142,26 +148,26 @@ final class Net {
             return content;
         }
 
-        <T extends ReplicaOutput> List<T> outputs(Class<T> type) {
+        <T extends ProtocolOutput> List<T> outputs(Class<T> type) {
             return outputs.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
-        private void act(ReplicaOutput output) {
+        private void act(ProtocolOutput output) {
             outputs.add(output);
-            if (output instanceof ReplicaOutput.SendTo send) {
+            if (output instanceof RecordingEffects.Send send) {
                 send(send);
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 broadcast(broadcast);
-            } else if (output instanceof ReplicaOutput.Schedule schedule) {
+            } else if (output instanceof RecordingEffects.Schedule schedule) {
                 long at = now + schedule.delayMillis();
                 long timer = number;
-                timers.put(schedule.timer(), timer);
+                timers.put(schedule.timer(ReplicaTimer.class), timer);
                 later(at, () -> {
-                    if (timers.remove(schedule.timer(), timer)) {
-                        handle(new ReplicaInput.TimerFired(schedule.timer()));
+                    if (timers.remove(schedule.timer(ReplicaTimer.class), timer)) {
+                        handle(new ReplicaInput.TimerFired(schedule.timer(ReplicaTimer.class)));
                     }
                 });
-            } else if (output instanceof ReplicaOutput.Cancel cancel) {
+            } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
             } else if (output instanceof SyncOutput.TryContacts) {
                 later(now + 1, () -> handle(new SyncInput.ContactsTried(ContactsResult.UNANSWERED)));
@@ -178,11 +184,14 @@ final class Net {
             }
         }
 
-        private void send(ReplicaOutput.SendTo send) {
-            ByteBuffer encoded = ReplicaCodec.encode(
-                    new ReplicaFrame("services", send.message(), 0, released ? null : send.state()));
+        private void send(RecordingEffects.Send send) {
+            ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame(
+                    "services",
+                    send.message(ReplicaEnvelope.class).message(),
+                    0,
+                    released ? null : send.message(ReplicaEnvelope.class).state()));
             bytes += encoded.remaining();
-            messages.add(send.message());
+            messages.add(send.message(ReplicaEnvelope.class).message());
             Node to = nodes.get(send.to());
             if (to != null && !linksDead) {
                 later(now + latency, () -> {

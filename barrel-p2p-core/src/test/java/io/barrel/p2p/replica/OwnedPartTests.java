@@ -3,6 +3,8 @@ package io.barrel.p2p.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -21,7 +23,7 @@ class OwnedPartTests {
     private static final NodeId OTHER = NodeId.of("other@h");
     private static final ByteString VALUE = ByteString.copyFromUtf8("value");
 
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Part part = new Part();
 
     /** A command to write entries. */
@@ -50,7 +52,7 @@ class OwnedPartTests {
                             () -> false,
                             node -> new Standing(LIFE, true, false),
                             new SplittableRandom(1)),
-                    outputs::add);
+                    new RecordingEffects<>(outputs::add));
         }
 
         @Override

@@ -7,6 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -25,7 +27,7 @@ class ReplicaFuzzTests {
     private static final List<NodeId> PEERS =
             IntStream.range(0, 4).mapToObj(i -> Net.node("p" + i)).toList();
 
-    private final List<ReplicaOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Map<ByteString, ReplicaEntry> model = new HashMap<>();
     private ReplicaMessage asked = FuzzedReplica.none();
 
@@ -36,7 +38,8 @@ class ReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        Replica replica = new Replica(ReplicaConfig.DEFAULT, Net.OPEN, random, outputs::add, MAX_ENTRIES);
+        Replica replica =
+                new Replica(ReplicaConfig.DEFAULT, Net.OPEN, random, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         long now = 0;
         while (random.hasMore()) {
@@ -66,10 +69,10 @@ class ReplicaFuzzTests {
 
     private void check(Replica replica, ReplicaInput input) {
         int sent = 0;
-        for (ReplicaOutput output : outputs) {
-            if (output instanceof ReplicaOutput.SendTo send) {
+        for (ProtocolOutput output : outputs) {
+            if (output instanceof RecordingEffects.Send send) {
                 sent++;
-                asked = send.message();
+                asked = send.message(ReplicaEnvelope.class).message();
                 ReplicaFrame frame = new ReplicaFrame("r", asked);
                 assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
             } else if (output instanceof ReplicaOutput.Changed changed) {

@@ -7,6 +7,8 @@ import static io.barrel.p2p.replica.Net.node;
 import static io.barrel.p2p.replica.Net.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.Net.Node;
 import io.barrel.p2p.replica.ReplicaInput.Delta;
 import io.barrel.p2p.replica.ReplicaInput.NeighborUp;
@@ -76,7 +78,8 @@ class ReplicaPropertyTests {
     }
 
     private static Replica holding(List<ReplicaEntry> entries) {
-        Replica replica = new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), Net.ignore());
+        Replica replica =
+                new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), new RecordingEffects<>(Net.ignore()));
         replica.handle(new Delta(node("x"), entries), 0);
         return replica;
     }
@@ -185,7 +188,7 @@ class ReplicaPropertyTests {
         assertThat(run(seed)).isEqualTo(run(seed));
     }
 
-    private static List<ReplicaOutput> run(long seed) {
+    private static List<ProtocolOutput> run(long seed) {
         Net net = new Net(seed);
         net.loss = 0.5;
         Node a = net.map("a");
@@ -199,7 +202,7 @@ class ReplicaPropertyTests {
             net.run(Duration.ofMillis(net.random.nextInt(3_000)));
         }
         net.run(Duration.ofMinutes(2));
-        List<ReplicaOutput> all = new ArrayList<>(a.outputs);
+        List<ProtocolOutput> all = new ArrayList<>(a.outputs);
         all.addAll(b.outputs);
         all.addAll(c.outputs);
         return all;

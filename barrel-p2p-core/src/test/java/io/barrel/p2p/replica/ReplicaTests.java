@@ -8,6 +8,10 @@ import static io.barrel.p2p.replica.Net.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
+import io.barrel.p2p.machine.RecordingEffects.Cancel;
+import io.barrel.p2p.machine.RecordingEffects.Schedule;
 import io.barrel.p2p.replica.Net.Node;
 import io.barrel.p2p.replica.ReplicaInput.Delta;
 import io.barrel.p2p.replica.ReplicaInput.NeighborUp;
@@ -15,11 +19,8 @@ import io.barrel.p2p.replica.ReplicaInput.Put;
 import io.barrel.p2p.replica.ReplicaMessage.Compare;
 import io.barrel.p2p.replica.ReplicaMessage.Differences;
 import io.barrel.p2p.replica.ReplicaOutput.Broadcast;
-import io.barrel.p2p.replica.ReplicaOutput.Cancel;
 import io.barrel.p2p.replica.ReplicaOutput.Changed;
 import io.barrel.p2p.replica.ReplicaOutput.Refused;
-import io.barrel.p2p.replica.ReplicaOutput.Schedule;
-import io.barrel.p2p.replica.ReplicaOutput.SendTo;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -232,10 +233,10 @@ class ReplicaTests {
         List<Node> others =
                 IntStream.range(0, 5).mapToObj(i -> net.bare("n" + i)).toList();
         others.forEach(other -> a.handle(new NeighborUp(other.id)));
-        assertThat(a.outputs(SendTo.class)).hasSize(1);
+        assertThat(a.outputs(RecordingEffects.Send.class)).hasSize(1);
         net.run(SECOND);
-        assertThat(a.outputs(SendTo.class))
-                .extracting(SendTo::to)
+        assertThat(a.outputs(RecordingEffects.Send.class))
+                .extracting(RecordingEffects.Send::to)
                 .isEqualTo(others.stream().map(other -> other.id).toList());
         assertThat(a.replica.sessionsCompleted()).isEqualTo(5);
     }
@@ -257,9 +258,9 @@ class ReplicaTests {
         assertThat(c.content()).doesNotContainKey("k");
         net.run(SECOND);
         assertThat(c.content()).containsKey("k");
-        assertThat(b.outputs(SendTo.class))
-                .filteredOn(send -> send.message() instanceof ReplicaMessage.Compare)
-                .extracting(SendTo::to)
+        assertThat(b.outputs(RecordingEffects.Send.class))
+                .filteredOn(send -> send.message(ReplicaEnvelope.class).message() instanceof ReplicaMessage.Compare)
+                .extracting(RecordingEffects.Send::to)
                 .containsOnly(c.id);
     }
 
@@ -286,7 +287,9 @@ class ReplicaTests {
         a.handle(new ReplicaInput.NeighborDown(node("gone")));
         a.handle(new ReplicaInput.NeighborDown(node("silent")));
         net.run(SECOND);
-        assertThat(a.outputs(SendTo.class)).extracting(SendTo::to).containsExactly(node("silent"), b.id);
+        assertThat(a.outputs(RecordingEffects.Send.class))
+                .extracting(RecordingEffects.Send::to)
+                .containsExactly(node("silent"), b.id);
         assertThat(a.replica.sessionsCompleted()).isEqualTo(1);
         assertThat(a.replica.sessionsTimedOut()).isZero();
         assertThat(a.outputs).contains(new Cancel(new ReplicaTimer.SessionTimeout()));
@@ -345,16 +348,17 @@ class ReplicaTests {
 
     @Test
     void changeMayBeAnsweredWithAWriteAtOnce() {
-        List<ReplicaOutput> outputs = new ArrayList<>();
+        List<ProtocolOutput> outputs = new ArrayList<>();
         Replica[] replica = new Replica[1];
-        replica[0] = new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), output -> {
-            outputs.add(output);
-            if (output instanceof Changed changed
-                    && changed.after() != null
-                    && changed.after().key().equals(bytes("ask"))) {
-                replica[0].handle(new Put(entry("answer", 1, "x")), 0);
-            }
-        });
+        replica[0] =
+                new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), new RecordingEffects<>(output -> {
+                    outputs.add(output);
+                    if (output instanceof Changed changed
+                            && changed.after() != null
+                            && changed.after().key().equals(bytes("ask"))) {
+                        replica[0].handle(new Put(entry("answer", 1, "x")), 0);
+                    }
+                }));
         replica[0].handle(new Delta(node("b"), List.of(entry("ask", 1, "x"), entry("more", 1, "x"))), 0);
         assertThat(outputs)
                 .containsExactly(

@@ -13,14 +13,16 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
-import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -42,7 +44,7 @@ class RevocationReplicaFuzzTests {
             forged(signed(ADMIN, GOOD, 5, KEY)),
             forged(signed(ADMIN, BAD, 6)));
 
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private ReplicaMessage asked = FuzzedReplica.none();
 
     /** One object of the class gets every input: what a scene holds is in another. */
@@ -53,16 +55,17 @@ class RevocationReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         RevocationBook book = Signers.book();
-        RevocationReplica replica = new RevocationReplica(book, ReplicaConfig.DEFAULT, random, outputs::add);
+        RevocationReplica replica =
+                new RevocationReplica(book, ReplicaConfig.DEFAULT, random, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         boolean inForce = false;
         long now = 0;
         while (random.hasMore()) {
             now += random.nextInt(2_000);
             replica.handle(input(random, hostile), now);
-            for (PartOutput output : outputs) {
-                if (output instanceof ReplicaOutput.SendTo send) {
-                    asked = send.message();
+            for (ProtocolOutput output : outputs) {
+                if (output instanceof RecordingEffects.Send send) {
+                    asked = send.message(ReplicaEnvelope.class).message();
                 } else if (output instanceof PartOutput.Emit told) {
                     assertThat(told.event())
                             .isInstanceOfSatisfying(

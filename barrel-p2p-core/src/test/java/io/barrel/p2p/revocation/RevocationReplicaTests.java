@@ -13,6 +13,8 @@ import static io.barrel.p2p.revocation.Signers.signed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.NodeRevoked;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -36,12 +38,13 @@ class RevocationReplicaTests {
 
     private static final NodeId PEER = NodeId.of("peer@a");
 
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final RevocationBook book = book();
     private final RevocationReplica replica = replica(book);
 
     private RevocationReplica replica(RevocationBook of) {
-        return new RevocationReplica(of, ReplicaConfig.DEFAULT, new SplittableRandom(1), outputs::add);
+        return new RevocationReplica(
+                of, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
     }
 
     private void deliver(ReplicaEntry... entries) {

@@ -6,6 +6,8 @@ import static io.barrel.p2p.roster.RosterNet.stamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.roster.RosterNet.Node;
 import io.barrel.p2p.wire.NodeId;
@@ -23,7 +25,7 @@ class ProbingTests {
     private static final long INCARNATION = stamp(EPOCH - 10_000);
 
     private long now;
-    private final ArrayList<RosterOutput> outputs = new ArrayList<>();
+    private final ArrayList<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<NodeId> linked = new HashSet<>();
     private final RosterReplica roster = new RosterReplica(
             new RosterSelf(node("self"), INCARNATION, RosterNet.address("self"), Map.of(), null),
@@ -44,7 +46,7 @@ class ProbingTests {
             },
             () -> EPOCH + now,
             new SplittableRandom(1),
-            outputs::add);
+            new RecordingEffects<>(outputs::add));
 
     private void handle(RosterInput input) {
         roster.handle(input, now);

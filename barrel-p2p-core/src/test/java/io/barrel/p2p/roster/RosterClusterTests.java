@@ -6,6 +6,7 @@ import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.roster.RosterNet.Node;
 import java.time.Duration;
 import java.util.List;
@@ -255,7 +256,8 @@ class RosterClusterTests {
         net.run(Duration.ofMinutes(2));
         return nodes.stream()
                 .flatMap(node -> node.outputs.stream())
-                .filter(output -> !(output instanceof RosterOutput.SendTo || output instanceof RosterOutput.Broadcast))
+                .filter(output ->
+                        !(output instanceof RecordingEffects.Send || output instanceof RosterOutput.Broadcast))
                 .map(Object::toString)
                 .toList();
     }

@@ -3,9 +3,12 @@ package io.barrel.p2p.roster;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.ReplicaCodec;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaFrame;
+import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import java.nio.ByteBuffer;
@@ -61,7 +64,7 @@ final class RosterNet {
         final NodeId id;
         final long incarnation;
         final RosterReplica roster;
-        final List<RosterOutput> outputs = new ArrayList<>();
+        final List<ProtocolOutput> outputs = new ArrayList<>();
         final Map<RosterTimer, Long> timers = new HashMap<>();
         final Set<NodeId> linked = new LinkedHashSet<>();
         /** Heard without a link of the net, for machines that are tested alone. */
@@ -88,7 +91,7 @@ final class RosterNet {
                     this,
                     () -> EPOCH + now + wallOffset,
                     random.split(),
-                    this::act);
+                    new RecordingEffects<>(this::act));
         }
 
         @Override
@@ -132,7 +135,7 @@ final class RosterNet {
             handle(new RosterInput.NeighborDown(peer, DownReason.NODEDOWN));
         }
 
-        <T extends RosterOutput> List<T> outputs(Class<T> type) {
+        <T extends ProtocolOutput> List<T> outputs(Class<T> type) {
             return outputs.stream().filter(type::isInstance).map(type::cast).toList();
         }
 
@@ -184,10 +187,11 @@ final class RosterNet {
             return entry;
         }
 
-        private void act(RosterOutput output) {
+        private void act(ProtocolOutput output) {
             outputs.add(output);
-            if (output instanceof RosterOutput.SendTo send) {
-                ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("roster", send.message()));
+            if (output instanceof RecordingEffects.Send send) {
+                ByteBuffer encoded =
+                        ReplicaCodec.encode(new ReplicaFrame("roster", send.message(ReplicaMessage.class)));
                 Node to = nodes.get(send.to());
                 if (to != null && linked.contains(send.to())) {
                     later(
@@ -198,11 +202,11 @@ final class RosterNet {
                 }
             } else if (output instanceof RosterOutput.Broadcast broadcast) {
                 broadcast(this, RosterCodec.encode(broadcast.broadcast()));
-            } else if (output instanceof RosterOutput.Schedule schedule) {
+            } else if (output instanceof RecordingEffects.Schedule schedule) {
                 long timer = number;
-                timers.put(schedule.timer(), timer);
-                later(schedule.delayMillis(), () -> fire(schedule.timer(), timer));
-            } else if (output instanceof RosterOutput.Cancel cancel) {
+                timers.put(schedule.timer(RosterTimer.class), timer);
+                later(schedule.delayMillis(), () -> fire(schedule.timer(RosterTimer.class), timer));
+            } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
             } else if (output instanceof RosterOutput.Probe probe) {
                 probe(this, probe.peer().node());

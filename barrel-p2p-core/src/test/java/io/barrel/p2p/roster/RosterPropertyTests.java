@@ -11,6 +11,7 @@ import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.roster.RosterNet.Node;
 import io.barrel.p2p.wire.NodeId;
@@ -182,7 +183,7 @@ class RosterPropertyTests {
 
     private static Set<NodeId> remembered(Node self) {
         Set<NodeId> remembered = new HashSet<>();
-        for (RosterOutput output : self.outputs) {
+        for (ProtocolOutput output : self.outputs) {
             if (output instanceof RosterOutput.Remember remember) {
                 assertThat(remembered.add(remember.peer().node())).isTrue();
             } else if (output instanceof RosterOutput.Forget forget) {

@@ -11,6 +11,8 @@ import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.ReplicaCodec;
 import io.barrel.p2p.replica.ReplicaEntry;
@@ -100,9 +102,9 @@ class RosterReplicaFuzzTests {
     }
 
     private void check() {
-        for (RosterOutput output : self.outputs) {
-            if (output instanceof RosterOutput.SendTo send) {
-                asked = send.message();
+        for (ProtocolOutput output : self.outputs) {
+            if (output instanceof RecordingEffects.Send send) {
+                asked = send.message(ReplicaMessage.class);
                 ReplicaFrame frame = new ReplicaFrame("r", asked);
                 assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
             } else if (output instanceof RosterOutput.Broadcast broadcast) {

@@ -4,6 +4,7 @@ import static io.barrel.p2p.roster.RosterNet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
@@ -66,7 +67,7 @@ class SurveyTests extends LoneRoster {
         assertThat(self.outputs(RosterOutput.Met.class))
                 .extracting(met -> met.peer().node())
                 .containsExactlyElementsOf(first);
-        assertThat(self.outputs(RosterOutput.SendTo.class))
+        assertThat(self.outputs(RecordingEffects.Send.class))
                 .anyMatch(send -> send.to().equals(first.get(0)) && send.message() instanceof ReplicaMessage.Compare);
         millis(Survey.WAVE_MILLIS * 2);
         assertThat(dialled()).hasSize(Survey.FIRST_WAVE);

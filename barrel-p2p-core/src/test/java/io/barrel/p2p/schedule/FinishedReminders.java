@@ -7,15 +7,16 @@ import io.barrel.p2p.claim.ClaimReplica;
 import io.barrel.p2p.claim.ClaimView;
 import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.replica.LoneNode;
-import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
-import io.barrel.p2p.replica.ReplicaOutput;
 import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.SyncPorts;
 import io.barrel.p2p.replica.SyncView;
@@ -76,22 +77,31 @@ class FinishedReminders {
                             ReplicaConfig.DEFAULT,
                             ports,
                             (group, before, after) -> List.of(),
-                            output -> {})
+                            new RecordingEffects<>(output -> {}))
                     .view();
-            replica = LoneNode.started(
-                    new ScheduleReplica(ScheduleConfig.DEFAULT, ReplicaConfig.DEFAULT, ports, sync, claims, this::act));
+            replica = LoneNode.started(new ScheduleReplica(
+                    ScheduleConfig.DEFAULT,
+                    ReplicaConfig.DEFAULT,
+                    ports,
+                    sync,
+                    claims,
+                    new RecordingEffects<>(this::act)));
         }
 
-        private void act(PartOutput output) {
-            if (output instanceof ReplicaOutput.Schedule schedule) {
-                timers.put(schedule.timer(), now + schedule.delayMillis());
-            } else if (output instanceof ReplicaOutput.Cancel cancel) {
+        private void act(ProtocolOutput output) {
+            if (output instanceof RecordingEffects.Schedule schedule) {
+                timers.put(schedule.timer(ReplicaTimer.class), now + schedule.delayMillis());
+            } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
-            } else if (output instanceof ReplicaOutput.SendTo send) {
-                compared += send.message().carried();
+            } else if (output instanceof RecordingEffects.Send send) {
+                compared += send.message(ReplicaEnvelope.class).message().carried();
                 Node to = nodes.get(1 - nodes.indexOf(this));
-                messages.add(
-                        () -> to.replica.handle(new ReplicaInput.Received(name, send.message(), send.state()), now));
+                messages.add(() -> to.replica.handle(
+                        new ReplicaInput.Received(
+                                name,
+                                send.message(ReplicaEnvelope.class).message(),
+                                send.message(ReplicaEnvelope.class).state()),
+                        now));
             }
         }
 

@@ -12,6 +12,8 @@ import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
@@ -44,7 +46,7 @@ class ReminderKeeperFuzzTests {
     private static final Recurrence RECURRENCE = Recurrence.every(Duration.ofSeconds(10));
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ReminderPlanRequest> asked = new HashMap<>();
@@ -65,14 +67,14 @@ class ReminderKeeperFuzzTests {
                 ReplicaConfig.DEFAULT,
                 ports,
                 (group, before, after) -> List.of(),
-                output -> {});
+                new RecordingEffects<>(output -> {}));
         ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),
                 ReplicaConfig.DEFAULT,
                 ports,
                 LoneNode.ports(ports),
                 claims.view(),
-                outputs::add));
+                new RecordingEffects<>(outputs::add)));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
             now += passes;
@@ -158,7 +160,7 @@ class ReminderKeeperFuzzTests {
     }
 
     private void check() {
-        for (PartOutput output : List.copyOf(outputs)) {
+        for (ProtocolOutput output : List.copyOf(outputs)) {
             if (output instanceof PartOutput.Notify notify) {
                 if (notify.notice() instanceof ReminderPlanRequest question) {
                     asked.put(question.topic() + "/" + question.name(), question);

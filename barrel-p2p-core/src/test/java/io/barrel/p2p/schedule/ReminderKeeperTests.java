@@ -9,6 +9,8 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
@@ -32,7 +34,7 @@ class ReminderKeeperTests {
     private static final long EPOCH = 1_800_000_000_000L;
     private static final NodeId SELF = NodeId.of("self@h");
 
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private long now;
 
     /** How often the time of day was read in this step. Each review of a reminder does so, a few times at most. */
@@ -55,14 +57,14 @@ class ReminderKeeperTests {
             ReplicaConfig.DEFAULT,
             ports,
             (group, before, after) -> List.of(),
-            output -> {});
+            new RecordingEffects<>(output -> {}));
     private final ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
             ScheduleConfig.builder().threads(2).build(),
             ReplicaConfig.DEFAULT,
             ports,
             LoneNode.ports(ports),
             claims.view(),
-            outputs::add));
+            new RecordingEffects<>(outputs::add)));
 
     private long wall() {
         reads++;

@@ -13,6 +13,8 @@ import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
@@ -20,6 +22,7 @@ import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicaOutput;
@@ -47,7 +50,7 @@ class ScheduleReplicaFuzzTests {
     private static final Declaration DECLARATION = new Declaration(RECURRENCE.text(), Missed.ONCE, 0, 3);
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
     private final Map<String, ScheduleNotice.Asked> asked = new HashMap<>();
@@ -70,14 +73,14 @@ class ScheduleReplicaFuzzTests {
                 ReplicaConfig.DEFAULT,
                 ports,
                 (group, before, after) -> List.of(),
-                output -> {});
+                new RecordingEffects<>(output -> {}));
         ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
                 ScheduleConfig.builder().threads(THREADS).build(),
                 ReplicaConfig.DEFAULT,
                 ports,
                 LoneNode.ports(ports),
                 claims.view(),
-                outputs::add));
+                new RecordingEffects<>(outputs::add)));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
@@ -149,9 +152,9 @@ class ScheduleReplicaFuzzTests {
     }
 
     private void check(ScheduleReplica replica) {
-        for (PartOutput output : List.copyOf(outputs)) {
-            if (output instanceof ReplicaOutput.SendTo send) {
-                said = send.message();
+        for (ProtocolOutput output : List.copyOf(outputs)) {
+            if (output instanceof RecordingEffects.Send send) {
+                said = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 assertThat(broadcast.entries())
                         .allSatisfy(entry ->

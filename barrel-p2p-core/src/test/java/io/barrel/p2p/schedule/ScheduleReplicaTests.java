@@ -8,6 +8,8 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.GroupScopes;
 import io.barrel.p2p.claim.SeatNotice;
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.LoneNode;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartNotice;
@@ -41,7 +43,7 @@ class ScheduleReplicaTests {
     private static final Recurrence EACH_MINUTE = Recurrence.every(Duration.ofMinutes(1));
     private static final Declaration DECLARATION = new Declaration(EACH_MINUTE.text(), Missed.ONCE, 0, 3);
 
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private Recurrence recurrence = EACH_MINUTE;
 
     /** The jobs whose recurrence fails. */
@@ -65,14 +67,14 @@ class ScheduleReplicaTests {
             ReplicaConfig.DEFAULT,
             ports,
             (group, before, after) -> List.of(),
-            output -> {});
+            new RecordingEffects<>(output -> {}));
     private final ScheduleReplica replica = LoneNode.started(new ScheduleReplica(
             ScheduleConfig.builder().threads(1).build(),
             ReplicaConfig.DEFAULT,
             ports,
             LoneNode.ports(ports),
             claims.view(),
-            outputs::add));
+            new RecordingEffects<>(outputs::add)));
 
     private long wall() {
         return EPOCH + now;
@@ -93,7 +95,7 @@ class ScheduleReplicaTests {
     }
 
     private <N extends PartNotice> @Nullable N take(Class<N> type) {
-        for (PartOutput output : outputs) {
+        for (ProtocolOutput output : outputs) {
             if (output instanceof PartOutput.Notify notify && type.isInstance(notify.notice())) {
                 outputs.remove(output);
                 return type.cast(notify.notice());

@@ -12,6 +12,7 @@ import io.barrel.p2p.disk.DyingSteps.Died;
 import io.barrel.p2p.disk.FastTempDir;
 import io.barrel.p2p.disk.SecureFiles;
 import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.revocation.Revocation;
@@ -51,8 +52,8 @@ class RevocationFileTests {
     }
 
     private static void revoke(RevocationBook book, NodeId node) {
-        RevocationReplica replica =
-                new RevocationReplica(book, ReplicaConfig.DEFAULT, new SplittableRandom(1), output -> {});
+        RevocationReplica replica = new RevocationReplica(
+                book, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(output -> {}));
         replica.handle(new PartInput.Told(new Revoke(book.issue(IDENTITY, node, List.of(KEY), "stolen", 1))), 0);
     }
 

@@ -8,6 +8,8 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.fuzz.Hostile;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.FuzzedReplica;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
@@ -15,6 +17,7 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.ReplicaCodec;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaMessage;
@@ -41,7 +44,7 @@ class ServiceReplicaFuzzTests {
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
     private final Set<String> offered = new HashSet<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private ReplicaMessage asked = FuzzedReplica.none();
     private long wall = EPOCH;
 
@@ -57,7 +60,7 @@ class ServiceReplicaFuzzTests {
         ServiceReplica replica = new ServiceReplica(
                 ReplicaConfig.DEFAULT,
                 new PartPorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random),
-                outputs::add);
+                new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             wall += random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
@@ -101,9 +104,9 @@ class ServiceReplicaFuzzTests {
     }
 
     private void check(ServiceView view) {
-        for (PartOutput output : outputs) {
-            if (output instanceof ReplicaOutput.SendTo send) {
-                asked = send.message();
+        for (ProtocolOutput output : outputs) {
+            if (output instanceof RecordingEffects.Send send) {
+                asked = send.message(ReplicaEnvelope.class).message();
                 ReplicaFrame frame = new ReplicaFrame("r", asked);
                 assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {

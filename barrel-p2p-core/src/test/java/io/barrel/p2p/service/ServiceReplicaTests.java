@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.RecordingEffects;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPorts;
@@ -33,7 +35,7 @@ class ServiceReplicaTests {
     private static final long LIFE = stamp(EPOCH - 3_600_000);
 
     private final Map<NodeId, Standing> roster = new HashMap<>();
-    private final List<PartOutput> outputs = new ArrayList<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
     private long wall = EPOCH;
     private final ServiceReplica replica = new ServiceReplica(
             ReplicaConfig.DEFAULT,
@@ -45,7 +47,7 @@ class ServiceReplicaTests {
                     () -> false,
                     roster::get,
                     new SplittableRandom(1)),
-            outputs::add);
+            new RecordingEffects<>(outputs::add));
 
     private static long stamp(long millis) {
         return millis << 16;

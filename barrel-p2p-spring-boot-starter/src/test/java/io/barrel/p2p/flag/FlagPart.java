@@ -1,17 +1,19 @@
 package io.barrel.p2p.flag;
 
 import io.barrel.p2p.clock.HybridClock;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.LwwPart;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.replica.ReplicaEnvelope;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +34,8 @@ public final class FlagPart extends LwwPart {
             NodeId self,
             HybridClock clock,
             RandomGenerator random,
-            Consumer<PartOutput> outputs) {
-        super(NAME, replica, self, clock, random, outputs);
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        super(NAME, replica, self, clock, random, effects);
         this.config = config;
         this.self = self;
     }

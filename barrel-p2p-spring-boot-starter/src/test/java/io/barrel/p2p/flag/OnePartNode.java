@@ -2,16 +2,20 @@ package io.barrel.p2p.flag;
 
 import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.replica.PartPort;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.replica.ReplicaEnvelope;
 import io.barrel.p2p.replica.ReplicaInput;
 import io.barrel.p2p.replica.ReplicaOutput;
+import io.barrel.p2p.replica.ReplicaTimer;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** As much of a node as flags need. What it does is done when a call returns. */
-public final class OnePartNode implements PartPort {
+public final class OnePartNode implements PartPort, Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> {
 
     private final NodeId self;
     private final FlagPart part;
@@ -38,7 +42,7 @@ public final class OnePartNode implements PartPort {
                 self,
                 new HybridClock(System::currentTimeMillis, Duration.ofMinutes(1)),
                 RandomGenerator.getDefault(),
-                this::carryOut);
+                this);
     }
 
     /** Has each hear what the other says. */
@@ -47,7 +51,33 @@ public final class OnePartNode implements PartPort {
         other.others.add(this);
     }
 
-    private void carryOut(PartOutput output) {
+    @Override
+    public void send(NodeId to, ReplicaEnvelope message) {
+        throw new UnsupportedOperationException("no neighbours");
+    }
+
+    @Override
+    public void send(NodeId to, int lane, ReplicaEnvelope message) {
+        throw new UnsupportedOperationException("no neighbours");
+    }
+
+    @Override
+    public void connect(Peer peer) {
+        throw new UnsupportedOperationException("no neighbours");
+    }
+
+    @Override
+    public void schedule(ReplicaTimer timer, long delayMillis) {
+        // No time passes.
+    }
+
+    @Override
+    public void cancel(ReplicaTimer timer) {
+        // No timer is set.
+    }
+
+    @Override
+    public void emit(PartOutput output) {
         if (output instanceof PartOutput.Answered answered) {
             answer = answered.answer();
         } else if (output instanceof PartOutput.Emit emit) {

@@ -10,7 +10,6 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
@@ -209,9 +208,7 @@ class HostileMemberTests {
         cluster.protocols()
                 .inject(
                         VICTIM,
-                        new NodeInput.Received(
-                                new Peer(LIAR_NAME, victim().address()),
-                                new NodeMessage.OfGossip(new GossipFrame(0, message))));
+                        new NodeInput.Received(new Peer(LIAR_NAME, victim().address()), new GossipFrame(0, message)));
     }
 
     private Member victim() {

@@ -10,7 +10,6 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.MapCommand;
 import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
@@ -111,7 +110,7 @@ class MapSimTests {
                 liar.node(),
                 0,
                 ByteBuffer.wrap("junk".getBytes(StandardCharsets.UTF_8)));
-        cluster.protocols().inject(4, new NodeInput.Received(liar, new NodeMessage.OfGossip(new GossipFrame(0, junk))));
+        cluster.protocols().inject(4, new NodeInput.Received(liar, new GossipFrame(0, junk)));
         assertThat(refused).isNotEmpty().allSatisfy(what -> {
             assertThat(what.refusal()).isEqualTo(Refusal.MALFORMED);
             assertThat(what.what()).contains("barrel_p2p:map:" + MAP);

@@ -13,7 +13,6 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.membership.ViewState;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
@@ -127,7 +126,7 @@ class RosterSimTests {
         SimCluster cluster = joined(1);
         for (ViewState.Active active : cluster.views(4).active()) {
             GossipFrame prune = new GossipFrame(active.edge(), new GossipMessage.Prune());
-            cluster.protocols().inject(4, new NodeInput.Received(active.peer(), new NodeMessage.OfGossip(prune)));
+            cluster.protocols().inject(4, new NodeInput.Received(active.peer(), prune));
         }
         assertThat(cluster.protocols().gossip(4).eager()).isEmpty();
 

@@ -1,11 +1,15 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.error.UnhandledCaseException;
+import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipMessage;
+import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
+import io.barrel.p2p.relay.RelayMessage;
+import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
@@ -26,8 +30,8 @@ final class RunDigest {
             add(now, node, of.input());
             return;
         }
-        if (input instanceof NodeInput.Received received && received.message() instanceof NodeMessage.OfMembership of) {
-            add(now, node, new MembershipInput.Received(received.from(), of.message()));
+        if (input instanceof NodeInput.Received received && received.message() instanceof MembershipMessage of) {
+            add(now, node, new MembershipInput.Received(received.from(), of));
             return;
         }
         mix(now);
@@ -42,19 +46,19 @@ final class RunDigest {
         }
     }
 
-    private void mix(NodeMessage message) {
-        if (message instanceof NodeMessage.OfGossip gossip) {
-            mix(gossip.frame().edge());
-            GossipMessage of = gossip.frame().message();
+    private void mix(ProtocolMessage message) {
+        if (message instanceof GossipFrame gossip) {
+            mix(gossip.edge());
+            GossipMessage of = gossip.message();
             mix(
                     of instanceof GossipMessage.Push push
                             ? push.id().hashCode()
                             : of.getClass().getSimpleName().hashCode());
-        } else if (message instanceof NodeMessage.OfReplica replica) {
-            mix(replica.frame().message().getClass().getSimpleName().hashCode());
-        } else if (message instanceof NodeMessage.OfMembership
-                || message instanceof NodeMessage.OfExchange
-                || message instanceof NodeMessage.OfRelay) {
+        } else if (message instanceof ReplicaFrame replica) {
+            mix(replica.message().getClass().getSimpleName().hashCode());
+        } else if (message instanceof MembershipMessage
+                || message instanceof MessageFrame
+                || message instanceof RelayMessage) {
             // The sender is enough.
         } else {
             throw new UnhandledCaseException(message);

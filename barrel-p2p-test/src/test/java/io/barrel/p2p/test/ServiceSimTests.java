@@ -15,7 +15,6 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaCodec;
 import io.barrel.p2p.replica.ReplicaEntry;
@@ -271,7 +270,6 @@ class ServiceSimTests {
                 from.node(),
                 0,
                 ReplicaCodec.encodeEntries(List.of(entry)));
-        cluster.protocols()
-                .inject(to, new NodeInput.Received(from, new NodeMessage.OfGossip(new GossipFrame(0, push))));
+        cluster.protocols().inject(to, new NodeInput.Received(from, new GossipFrame(0, push)));
     }
 }

@@ -1,10 +1,10 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipInput.Loss;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -34,16 +34,16 @@ final class SimLinks {
     }
 
     /** Sends on the control stream. Tests may repeat or reorder messages there, which QUIC never does. */
-    void send(SimNode from, NodeId to, NodeMessage message) {
+    void send(SimNode from, NodeId to, ProtocolMessage message) {
         send(from, to, message, false);
     }
 
     /** Sends on a data lane, where messages always keep their order, because the protocols there need it. */
-    void sendInOrder(SimNode from, NodeId to, NodeMessage message) {
+    void sendInOrder(SimNode from, NodeId to, ProtocolMessage message) {
         send(from, to, message, true);
     }
 
-    private void send(SimNode from, NodeId to, NodeMessage message, boolean inOrder) {
+    private void send(SimNode from, NodeId to, ProtocolMessage message, boolean inOrder) {
         SimLink link = from.link(to);
         if (link == null || link.isCut() || link.isMute(from)) {
             return;
@@ -76,7 +76,7 @@ final class SimLinks {
         }
     }
 
-    private void deliver(SimLink link, SimNode receiver, NodeMessage message, long time) {
+    private void deliver(SimLink link, SimNode receiver, ProtocolMessage message, long time) {
         int epoch = link.epoch();
         network.at(time, () -> {
             if (!link.isCut() && link.epoch() == epoch) {
@@ -85,7 +85,7 @@ final class SimLinks {
         });
     }
 
-    void receive(SimLink link, SimNode receiver, NodeMessage message) {
+    void receive(SimLink link, SimNode receiver, ProtocolMessage message) {
         SimNode from = link.other(receiver);
         if (receiver.link(from.id()) == link) {
             link.used(receiver, network.now());

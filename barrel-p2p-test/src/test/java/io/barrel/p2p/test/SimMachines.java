@@ -35,7 +35,11 @@ final class SimMachines {
     void boot(SimNode node) {
         if (settings == null) {
             node.boot(new HyParView(
-                    node.peer(), config, node.random(), proximity(node), output -> outputs.carryOut(node, output)));
+                    node.peer(),
+                    config,
+                    node.random(),
+                    proximity(node),
+                    outputs.effects(node).nested(output -> outputs.carryOut(node, output))));
         } else {
             bootWhole(node, settings);
         }
@@ -52,8 +56,7 @@ final class SimMachines {
                 node.random(),
                 node.second(),
                 new Memory(Long.MAX_VALUE));
-        NodeMachine machine =
-                new NodeMachine(whole.of(node.peer(), stamp, config), ports, output -> outputs.carryOut(node, output));
+        NodeMachine machine = new NodeMachine(whole.of(node.peer(), stamp, config), ports, outputs.effects(node));
         if (whole.acquainted()) {
             machine.roster().install(everybody(whole));
         }

@@ -1,15 +1,17 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipInput.Loss;
+import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.node.NodeMessage;
-import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -91,7 +93,7 @@ final class SimNetwork {
     }
 
     /** Called for events, deliveries and refusals of nodes that run all protocols. */
-    void listen(BiConsumer<SimNode, NodeOutput> listener) {
+    void listen(BiConsumer<SimNode, ProtocolOutput> listener) {
         outputs.listen(listener);
     }
 
@@ -390,18 +392,18 @@ final class SimNetwork {
         return round + 1;
     }
 
-    void received(SimNode node, SimNode from, NodeMessage message) {
+    void received(SimNode node, SimNode from, ProtocolMessage message) {
         round = round(message);
         if (node.whole() != null) {
             input(node, new NodeInput.Received(from.peer(), message));
-        } else if (message instanceof NodeMessage.OfMembership of) {
-            input(node, new MembershipInput.Received(from.peer(), of.message()));
+        } else if (message instanceof MembershipMessage of) {
+            input(node, new MembershipInput.Received(from.peer(), of));
         }
     }
 
     /** The number of hops of a broadcast; for any other message, that of the last broadcast. */
-    private int round(NodeMessage message) {
-        return message instanceof NodeMessage.OfGossip of && of.frame().message() instanceof GossipMessage.Push push
+    private int round(ProtocolMessage message) {
+        return message instanceof GossipFrame of && of.message() instanceof GossipMessage.Push push
                 ? push.round()
                 : round;
     }

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.node.NodeTimer;
 import io.barrel.p2p.revocation.RevocationBook;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -29,7 +29,7 @@ final class SimNode {
     private final SplittableRandom random;
     private final SplittableRandom second;
     private final Map<NodeId, SimLink> links = new LinkedHashMap<>();
-    private final Map<NodeTimer, Object> timers = new HashMap<>();
+    private final Map<ProtocolTimer, Object> timers = new HashMap<>();
     private final Set<NodeId> dialling = new HashSet<>();
     private final SimInbox inbox = new SimInbox();
     private final Set<NodeId> contactsMet = new HashSet<>();
@@ -225,16 +225,16 @@ final class SimNode {
         dialling.remove(to);
     }
 
-    void arm(NodeTimer timer, Object token) {
+    void arm(ProtocolTimer timer, Object token) {
         timers.put(timer, token);
     }
 
-    void disarm(NodeTimer timer) {
+    void disarm(ProtocolTimer timer) {
         timers.remove(timer);
     }
 
     /** Whether the timer is set with this token. Afterwards it is no longer set. */
-    boolean fires(NodeTimer timer, Object token) {
+    boolean fires(ProtocolTimer timer, Object token) {
         return timers.remove(timer, token);
     }
 }

@@ -1,15 +1,23 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.PeerDown;
+import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.machine.ProtocolOutput;
+import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipOutput;
+import io.barrel.p2p.membership.MembershipTimer;
+import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.node.NodeTimer;
+import io.barrel.p2p.relay.RelayOutput;
+import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.roster.RosterOutput;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,7 +31,7 @@ final class SimOutputs {
     private final Map<DownReason, Integer> downs = new EnumMap<>(DownReason.class);
     private final SimMessages messages;
     private final Map<Integer, SimDisk> disks = new HashMap<>();
-    private BiConsumer<SimNode, NodeOutput> listener = (node, output) -> {};
+    private BiConsumer<SimNode, ProtocolOutput> listener = (node, output) -> {};
 
     SimOutputs(SimNetwork network, SimLinks links) {
         this.network = network;
@@ -40,7 +48,7 @@ final class SimOutputs {
         return disks.computeIfAbsent(node.index(), index -> new SimDisk(network, node));
     }
 
-    void listen(BiConsumer<SimNode, NodeOutput> newListener) {
+    void listen(BiConsumer<SimNode, ProtocolOutput> newListener) {
         listener = newListener;
     }
 
@@ -48,56 +56,65 @@ final class SimOutputs {
         return downs.getOrDefault(reason, 0);
     }
 
-    void carryOut(SimNode node, MembershipOutput output) {
-        if (output instanceof MembershipOutput.Send send) {
-            links.send(node, send.to(), new NodeMessage.OfMembership(send.message()));
-        } else if (output instanceof MembershipOutput.Schedule schedule) {
-            schedule(node, new NodeTimer.OfMembership(schedule.timer()), schedule.delayMillis());
-        } else if (output instanceof MembershipOutput.Cancel cancel) {
-            node.disarm(new NodeTimer.OfMembership(cancel.timer()));
-        } else if (output instanceof MembershipOutput.Connect connect) {
-            links.connect(node, connect.peer());
+    /** The effects of the machines of a node. */
+    Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects(SimNode node) {
+        return new Effects<>() {
+            @Override
+            public void send(NodeId to, ProtocolMessage message) {
+                links.send(node, to, message);
+            }
+
+            @Override
+            public void send(NodeId to, int lane, ProtocolMessage message) {
+                links.sendInOrder(node, to, message);
+            }
+
+            @Override
+            public void connect(Peer peer) {
+                links.connect(node, peer);
+            }
+
+            @Override
+            public void schedule(ProtocolTimer timer, long delayMillis) {
+                Object token = new Object();
+                node.arm(timer, token);
+                network.after(delayMillis, () -> network.reach(node, () -> fire(node, timer, token)));
+            }
+
+            @Override
+            public void cancel(ProtocolTimer timer) {
+                node.disarm(timer);
+            }
+
+            @Override
+            public void emit(ProtocolOutput output) {
+                carryOut(node, output);
+            }
+        };
+    }
+
+    void carryOut(SimNode node, ProtocolOutput output) {
+        if (output instanceof ExchangeOutput of) {
+            messages.carryOut(node, of);
+        } else if (output instanceof RelayOutput.ConnectOver connect) {
+            links.relays().connect(node, connect);
+        } else if (output instanceof RelayOutput.Renew renew) {
+            links.relays().renew(node, renew.node());
+        } else if (output instanceof RelayOutput.Abandon abandon) {
+            links.relays().abandon(node, abandon.route());
+        } else if (output instanceof RelayOutput.Arrived arrived) {
+            links.relays().arrived(node, arrived.packet());
+        } else if (output instanceof MembershipOutput.Emit emit) {
+            count(emit.event());
+        } else if (output instanceof RosterOutput.Probe probe) {
+            links.probe(node, probe.peer().node(), probe.lasting());
+        } else if (output instanceof NodeOutput.Parted) {
+            network.parted(node);
         } else if (output instanceof MembershipOutput.SeekContact) {
             links.seek(node, network.contactsOf(node), 0);
         } else if (output instanceof MembershipOutput.SeekStranger) {
             links.seekStranger(node, network.contactsOf(node));
-        } else if (output instanceof MembershipOutput.Emit emit) {
-            count(emit.event());
-        } else {
-            throw new UnhandledCaseException(output);
-        }
-    }
-
-    void carryOut(SimNode node, NodeOutput output) {
-        if (output instanceof NodeOutput.SendOn send) {
-            links.sendInOrder(node, send.to(), send.message());
-        } else if (output instanceof NodeOutput.OfExchange of) {
-            messages.carryOut(node, of.output());
-        } else if (output instanceof NodeOutput.ConnectOver connect) {
-            links.relays().connect(node, connect);
-        } else if (output instanceof NodeOutput.Renew renew) {
-            links.relays().renew(node, renew.node());
-        } else if (output instanceof NodeOutput.Abandon abandon) {
-            links.relays().abandon(node, abandon.route());
-        } else if (output instanceof NodeOutput.Arrived arrived) {
-            links.relays().arrived(node, arrived.packet());
-        } else if (output instanceof NodeOutput.Send send) {
-            links.send(node, send.to(), send.message());
-        } else if (output instanceof NodeOutput.Schedule schedule) {
-            schedule(node, schedule.timer(), schedule.delayMillis());
-        } else if (output instanceof NodeOutput.Cancel cancel) {
-            node.disarm(cancel.timer());
-        } else if (output instanceof NodeOutput.Connect connect) {
-            links.connect(node, connect.peer());
-        } else if (output instanceof NodeOutput.Probe probe) {
-            links.probe(node, probe.peer().node(), probe.lasting());
-        } else if (output instanceof NodeOutput.Parted) {
-            network.parted(node);
-        } else if (output instanceof NodeOutput.SeekContact) {
-            links.seek(node, network.contactsOf(node), 0);
-        } else if (output instanceof NodeOutput.SeekStranger) {
-            links.seekStranger(node, network.contactsOf(node));
-        } else if (output instanceof NodeOutput.TryContacts) {
+        } else if (output instanceof SyncOutput.TryContacts) {
             links.tryContacts(node, network.contactsOf(node));
         } else if (output instanceof NodeOutput.FindContact find) {
             links.findContact(node, network.contactsOf(node), find.except());
@@ -107,7 +124,7 @@ final class SimOutputs {
         } else if (output instanceof NodeOutput.HandedOver) {
             network.handedOver(node);
             listener.accept(node, output);
-        } else if (output instanceof NodeOutput.AdoptIncarnation adopt) {
+        } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             node.adopt(adopt.incarnation());
         } else if (output instanceof NodeOutput.SetBack setBack) {
             node.adopt(setBack.incarnation());
@@ -124,20 +141,14 @@ final class SimOutputs {
         }
     }
 
-    private void schedule(SimNode node, NodeTimer timer, long delayMillis) {
-        Object token = new Object();
-        node.arm(timer, token);
-        network.after(delayMillis, () -> network.reach(node, () -> fire(node, timer, token)));
-    }
-
-    private void fire(SimNode node, NodeTimer timer, Object token) {
+    private void fire(SimNode node, ProtocolTimer timer, Object token) {
         if (!node.fires(timer, token)) {
             return;
         }
         if (node.whole() != null) {
             network.input(node, new NodeInput.TimerFired(timer));
-        } else if (timer instanceof NodeTimer.OfMembership of) {
-            network.input(node, new MembershipInput.TimerFired(of.timer()));
+        } else if (timer instanceof MembershipTimer of) {
+            network.input(node, new MembershipInput.TimerFired(of));
         }
     }
 

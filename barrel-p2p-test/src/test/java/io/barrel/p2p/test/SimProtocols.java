@@ -6,6 +6,7 @@ import io.barrel.p2p.clock.ClockNews;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.GossipOutput;
 import io.barrel.p2p.gossip.GossipStatus;
 import io.barrel.p2p.map.MapsReplica;
 import io.barrel.p2p.messaging.Call;
@@ -18,6 +19,7 @@ import io.barrel.p2p.replica.DurablePart;
 import io.barrel.p2p.replica.LwwMap;
 import io.barrel.p2p.replica.MapPart;
 import io.barrel.p2p.replica.PartNotice;
+import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.revocation.RevocationBook;
 import io.barrel.p2p.revocation.Revoke;
 import io.barrel.p2p.revocation.SealedRevocation;
@@ -99,13 +101,13 @@ public final class SimProtocols {
     /** Tells this listener, in place of any other, what happens from now on. */
     public void listen(Listener listener) {
         network.listen((node, output) -> {
-            if (output instanceof NodeOutput.Deliver deliver) {
+            if (output instanceof GossipOutput.Deliver deliver) {
                 listener.delivered(node.index(), deliver.broadcast(), network.hops());
             } else if (output instanceof NodeOutput.Emit emit) {
                 listener.event(node.index(), emit.event());
             } else if (output instanceof NodeOutput.Refused refused) {
                 listener.refused(node.index(), refused);
-            } else if (output instanceof NodeOutput.Notify notify) {
+            } else if (output instanceof PartOutput.Notify notify) {
                 listener.notified(node.index(), notify.notice());
             } else if (output instanceof NodeOutput.OfSync of) {
                 listener.sync(node.index(), of);
@@ -113,7 +115,7 @@ public final class SimProtocols {
                 listener.handedOver(node.index(), result);
             } else if (output instanceof NodeOutput.OfClocks of) {
                 listener.clocks(node.index(), of.news());
-            } else if (output instanceof NodeOutput.Answered answered) {
+            } else if (output instanceof PartOutput.Answered answered) {
                 listener.answered(node.index(), answered.command(), answered.answer());
             } else if (output instanceof NodeOutput.Violated || output instanceof NodeOutput.Dropped) {
                 // No listener needs the other outputs.

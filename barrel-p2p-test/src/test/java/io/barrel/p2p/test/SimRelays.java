@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMessage;
-import io.barrel.p2p.node.NodeOutput;
+import io.barrel.p2p.relay.RelayOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
@@ -34,7 +34,7 @@ final class SimRelays {
     private record Direction(SimLink link, SimNode to) {}
 
     /** A message on its way. */
-    private record Flight(long id, Direction way, int epoch, NodeMessage message) {}
+    private record Flight(long id, Direction way, int epoch, ProtocolMessage message) {}
 
     SimRelays(SimNetwork network, SimLinks links, SimPaths paths) {
         this.network = network;
@@ -43,7 +43,7 @@ final class SimRelays {
     }
 
     /** A node needs a link over others. */
-    void connect(SimNode node, NodeOutput.ConnectOver connect) {
+    void connect(SimNode node, RelayOutput.ConnectOver connect) {
         NodeId peer = connect.peer().node();
         SimNode to = network.find(peer);
         int incarnation = node.incarnation();
@@ -118,7 +118,7 @@ final class SimRelays {
         }
     }
 
-    void send(SimLink link, SimNode from, NodeMessage message) {
+    void send(SimLink link, SimNode from, ProtocolMessage message) {
         Direction way = new Direction(link, link.other(from));
         Flight flight = new Flight(++last, way, link.epoch(), message);
         flights.put(flight.id, flight);

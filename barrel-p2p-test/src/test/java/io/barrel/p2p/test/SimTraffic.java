@@ -1,8 +1,13 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolMessage;
+import io.barrel.p2p.membership.MembershipMessage;
+import io.barrel.p2p.messaging.MessageFrame;
 import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.node.NodeMessage;
+import io.barrel.p2p.relay.RelayMessage;
+import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.test.SimProtocols.Kind;
 import java.util.EnumMap;
 import java.util.Map;
@@ -19,7 +24,7 @@ final class SimTraffic {
         weighing = withBytes;
     }
 
-    void sent(NodeMessage message) {
+    void sent(ProtocolMessage message) {
         long[] count = counts.computeIfAbsent(kind(message), kind -> new long[2]);
         count[0]++;
         if (weighing) {
@@ -35,20 +40,20 @@ final class SimTraffic {
         return counts.getOrDefault(kind, new long[2])[1];
     }
 
-    private static Kind kind(NodeMessage message) {
-        if (message instanceof NodeMessage.OfMembership) {
+    private static Kind kind(ProtocolMessage message) {
+        if (message instanceof MembershipMessage) {
             return Kind.MEMBERSHIP;
         }
-        if (message instanceof NodeMessage.OfReplica) {
+        if (message instanceof ReplicaFrame) {
             return Kind.REPLICA;
         }
-        if (message instanceof NodeMessage.OfExchange) {
+        if (message instanceof MessageFrame) {
             return Kind.MESSAGE;
         }
-        if (message instanceof NodeMessage.OfRelay) {
+        if (message instanceof RelayMessage) {
             return Kind.RELAY;
         }
-        GossipMessage gossip = ((NodeMessage.OfGossip) message).frame().message();
+        GossipMessage gossip = ((GossipFrame) message).message();
         if (gossip instanceof GossipMessage.Push) {
             return Kind.PUSH;
         }

@@ -14,7 +14,6 @@ import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.MessageId;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.node.NodeMessage;
 import io.barrel.p2p.replica.ReplicaCodec;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.roster.Member;
@@ -226,7 +225,7 @@ class MemberAttackTests {
     }
 
     private void say(GossipMessage message) {
-        mallory.say(NodeFrames.encode(new NodeMessage.OfGossip(new GossipFrame(0, message))));
+        mallory.say(NodeFrames.encode(new GossipFrame(0, message)));
     }
 
     private static RosterBroadcast delta(ReplicaEntry entry) {

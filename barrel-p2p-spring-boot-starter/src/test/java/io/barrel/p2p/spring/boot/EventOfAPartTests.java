@@ -8,6 +8,7 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mockConstruction;
 
+import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.replica.PartInput;
 import io.barrel.p2p.replica.PartOutput;
 import io.barrel.p2p.revocation.RevocationReplica;
@@ -15,7 +16,6 @@ import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mockito.MockedConstruction;
@@ -33,7 +33,7 @@ class EventOfAPartTests {
     void eventOfANewTypeGoesFromAReplicatedPartToListeners(@TempDir Path directory) {
         try (MockedConstruction<RevocationReplica> parts = mockConstruction(
                         RevocationReplica.class,
-                        (part, made) -> make(part, (Consumer<?>)
+                        (part, made) -> make(part, (Effects<?, ?, ?>)
                                 made.arguments().get(made.arguments().size() - 1)));
                 NodeApplication application =
                         NodeApplication.start(WebApplicationType.SERVLET, List.of(Harbour.class), directory)) {
@@ -48,10 +48,10 @@ class EventOfAPartTests {
     }
 
     @SuppressWarnings("unchecked")
-    private static void make(RevocationReplica part, Consumer<?> outputs) {
+    private static void make(RevocationReplica part, Effects<?, ?, ?> effects) {
         given(part.name()).willReturn(RevocationReplica.NAME);
         willAnswer(told -> {
-                    ((Consumer<PartOutput>) outputs).accept(new PartOutput.Emit(TIDE));
+                    ((Effects<?, ?, PartOutput>) effects).emit(new PartOutput.Emit(TIDE));
                     return null;
                 })
                 .given(part)

@@ -71,7 +71,7 @@ public class LwwMapBenchmark {
 
     private static LwwMap map(NodeId self, Consumer<ReplicaOutput> outputs) {
         HybridClock clock = new HybridClock(System::currentTimeMillis, ReplicaConfig.DEFAULT.maxClockSkew());
-        return new LwwMap(ReplicaConfig.DEFAULT, self, clock, new SplittableRandom(1), outputs);
+        return new LwwMap(ReplicaConfig.DEFAULT, self, clock, new SplittableRandom(1), new IsolatedEffects<>(outputs));
     }
 
     /** Creates a map with the first write of each key. */

@@ -59,7 +59,7 @@ public class RosterBenchmark {
                 new NoLinks(),
                 () -> EPOCH,
                 new SplittableRandom(1),
-                output -> {});
+                new IsolatedEffects<>(output -> {}));
         replica.install(RosterReplica.entries(alive, EPOCH));
         if (replica.view().count(MemberStatus.ALIVE) != MEMBERS) {
             throw new IllegalStateException("the roster has not taken all members");
