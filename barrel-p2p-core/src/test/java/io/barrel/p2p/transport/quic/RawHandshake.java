@@ -60,9 +60,7 @@ final class RawHandshake {
                         null,
                         0,
                         Tls.localCertificate(channel.sslEngine()),
-                        Tls.peerCertificate(channel.sslEngine()),
-                        null,
-                        List.of()),
+                        Tls.peerCertificate(channel.sslEngine())),
                 output -> perform(channel, output));
         machine = started;
         started.start(clock.getAsLong());
