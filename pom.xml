@@ -32,7 +32,6 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
-        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <maven.javadoc.failOnWarnings>true</maven.javadoc.failOnWarnings>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <!-- A fixed timestamp makes the jars reproducible. -->
@@ -58,13 +57,17 @@
         <jmh.version>1.37</jmh.version>
         <axe.version>4.10.1</axe.version>
         <kubernetes-model.version>8.0.0</kubernetes-model.version>
-        <!-- Tags of tests that run, all if empty, and of tests that do not: see the profiles long and evidence. -->
+        <!-- Tags of the *Tests that run, all if empty, and of those that do not: see the profiles long, pre-release and evidence. -->
         <tests.included/>
-        <tests.excluded>long,evidence</tests.excluded>
-        <!-- Two JVMs at once take longer on two cores: most tests of the core compute. -->
-        <tests.forks>1</tests.forks>
-        <!-- More options of the JVM that runs the tests. -->
-        <tests.options/>
+        <tests.excluded>long,pre-release,evidence</tests.excluded>
+        <tests.forks>2</tests.forks>
+        <!-- Their JVMs end before the optimizing compiler pays. Empty it for a measurement. -->
+        <tests.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.jvm>
+        <!-- The same for the *IT. -->
+        <its.included/>
+        <its.excluded/>
+        <its.forks>1</its.forks>
+        <its.jvm/>
 
         <!-- 2.42.0 is the last release that runs on JDK 17. -->
         <error-prone.version>2.42.0</error-prone.version>
@@ -341,8 +344,8 @@
                     <configuration>
                         <!-- As the compiler: everything but a comment that is not there. -->
                         <doclint>all,-missing</doclint>
-                        <!-- Generated, and named by no public method. -->
-                        <excludePackageNames>*.proto</excludePackageNames>
+                        <!-- No API: generated, or internal. -->
+                        <excludePackageNames>*.proto:*.internal:*.internal.*</excludePackageNames>
                         <!-- A build without a network links to nothing, so none does. -->
                         <detectJavaApiLink>false</detectJavaApiLink>
                         <detectLinks>false</detectLinks>
@@ -357,7 +360,6 @@
                         </execution>
                     </executions>
                 </plugin>
-                <!-- Before the tests, one of which reads the starter's. -->
                 <plugin>
                     <groupId>org.cyclonedx</groupId>
                     <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -365,7 +367,7 @@
                     <executions>
                         <execution>
                             <id>sbom</id>
-                            <phase>process-classes</phase>
+                            <phase>prepare-package</phase>
                             <goals>
                                 <goal>makeBom</goal>
                             </goals>
@@ -482,35 +484,6 @@
                 <plugin>
                     <artifactId>maven-compiler-plugin</artifactId>
                     <version>3.16.0</version>
-                    <configuration>
-                        <!-- Error Prone runs inside the Maven JVM: .mvn/jvm.config opens the compiler to it. -->
-                        <compilerArgs>
-                            <!-- processing: complains of every annotation that no processor claims. -->
-                            <arg>-Xlint:all,-processing</arg>
-                            <arg>-Xdoclint:all/protected,-missing</arg>
-                            <!-- Required by Error Prone. -->
-                            <arg>-XDcompilePolicy=simple</arg>
-                            <arg>--should-stop=ifError=FLOW</arg>
-                            <arg>-Xplugin:ErrorProne
-                                -XepDisableWarningsInGeneratedCode
-                                -XepExcludedPaths:.*/target/generated-(test-)?sources/.*
-                                -Xep:DoNotCallSuggester:OFF
-                                -Xep:NullAway:ERROR
-                                -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                        </compilerArgs>
-                        <annotationProcessorPaths>
-                            <path>
-                                <groupId>com.google.errorprone</groupId>
-                                <artifactId>error_prone_core</artifactId>
-                                <version>${error-prone.version}</version>
-                            </path>
-                            <path>
-                                <groupId>com.uber.nullaway</groupId>
-                                <artifactId>nullaway</artifactId>
-                                <version>${nullaway.version}</version>
-                            </path>
-                        </annotationProcessorPaths>
-                    </configuration>
                 </plugin>
                 <plugin>
                     <artifactId>maven-surefire-plugin</artifactId>
@@ -523,7 +496,7 @@
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkCount>${tests.forks}</forkCount>
                         <!-- Two JVMs cannot write one file. -->
-                        <argLine>--enable-native-access=ALL-UNNAMED -Djqwik.database=target/jqwik-database-${surefire.forkNumber} ${tests.options}</argLine>
+                        <argLine>--enable-native-access=ALL-UNNAMED -Djqwik.database=target/jqwik-database-${surefire.forkNumber} ${tests.jvm}</argLine>
                     </configuration>
                 </plugin>
                 <plugin>
@@ -533,8 +506,10 @@
                         <includes>
                             <include>**/*IT.java</include>
                         </includes>
-                        <argLine>--enable-native-access=ALL-UNNAMED ${tests.options}</argLine>
-                        <forkCount>${tests.forks}</forkCount>
+                        <argLine>--enable-native-access=ALL-UNNAMED ${its.jvm}</argLine>
+                        <groups>${its.included}</groups>
+                        <excludedGroups>${its.excluded}</excludedGroups>
+                        <forkCount>${its.forks}</forkCount>
                         <!-- On every machine the same classes run side by side. -->
                         <runOrder>alphabetical</runOrder>
                         <!-- Classes, not the jar: a repackaged jar hides them under BOOT-INF. -->
@@ -577,7 +552,7 @@
                     <!-- Later than the other rules, because it reads the classes of the modules before. -->
                     <execution>
                         <id>ban-duplicate-classes</id>
-                        <phase>process-classes</phase>
+                        <phase>prepare-package</phase>
                         <goals>
                             <goal>enforce</goal>
                         </goals>
@@ -621,7 +596,7 @@
                         <goals>
                             <goal>flatten</goal>
                         </goals>
-                        <phase>process-resources</phase>
+                        <phase>prepare-package</phase>
                     </execution>
                 </executions>
             </plugin>
@@ -634,7 +609,7 @@
                         <goals>
                             <goal>check-buildplan</goal>
                         </goals>
-                        <phase>validate</phase>
+                        <phase>prepare-package</phase>
                     </execution>
                 </executions>
             </plugin>
@@ -665,23 +640,35 @@
 
     <profiles>
         <profile>
-            <!-- Only what it takes to run: no checks, no tests, none of their downloads. Set by demo/.mvn/maven.config. -->
-            <id>demo</id>
+            <!-- The libraries and nothing else: no checks, no tests, no Javadoc, no bill of materials. For the first page and the demo. -->
+            <id>quick</id>
             <properties>
-                <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+                <maven.test.skip>true</maven.test.skip>
+                <maven.javadoc.skip>true</maven.javadoc.skip>
             </properties>
             <build>
                 <pluginManagement>
                     <plugins>
                         <plugin>
-                            <artifactId>maven-compiler-plugin</artifactId>
+                            <groupId>org.cyclonedx</groupId>
+                            <artifactId>cyclonedx-maven-plugin</artifactId>
+                            <executions>
+                                <execution>
+                                    <id>sbom</id>
+                                    <phase>none</phase>
+                                </execution>
+                            </executions>
+                        </plugin>
+                        <plugin>
+                            <groupId>com.github.siom79.japicmp</groupId>
+                            <artifactId>japicmp-maven-plugin</artifactId>
                             <configuration>
-                                <compilerArgs combine.self="override"/>
-                                <annotationProcessorPaths combine.self="override"/>
+                                <skip>true</skip>
                             </configuration>
                         </plugin>
                     </plugins>
                 </pluginManagement>
+                <!-- Unbound rather than skipped, so that they are not downloaded. -->
                 <plugins>
                     <plugin>
                         <artifactId>maven-enforcer-plugin</artifactId>
@@ -690,13 +677,8 @@
                                 <id>enforce</id>
                                 <phase>none</phase>
                             </execution>
-                        </executions>
-                    </plugin>
-                    <plugin>
-                        <groupId>org.codehaus.mojo</groupId>
-                        <artifactId>flatten-maven-plugin</artifactId>
-                        <executions>
                             <execution>
+                                <id>ban-duplicate-classes</id>
                                 <phase>none</phase>
                             </execution>
                         </executions>
@@ -709,19 +691,23 @@
                             </execution>
                         </executions>
                     </plugin>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
                 </plugins>
             </build>
         </profile>
         <profile>
-            <!-- Each JDK adds lints of its own, and Error Prone and the formatter may not know it: the sources are checked on JDK 17. -->
-            <id>newer-jdk</id>
-            <activation>
-                <jdk>[18,)</jdk>
-            </activation>
+            <!-- Error Prone, NullAway and the compiler's lints, on JDK 17. They see only what is compiled: ./mvnw -Plint clean test-compile -->
+            <id>lint</id>
             <properties>
-                <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-                <maven.javadoc.failOnWarnings>false</maven.javadoc.failOnWarnings>
-                <spotless.check.skip>true</spotless.check.skip>
+                <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
             </properties>
             <build>
                 <pluginManagement>
@@ -729,8 +715,33 @@
                         <plugin>
                             <artifactId>maven-compiler-plugin</artifactId>
                             <configuration>
-                                <compilerArgs combine.self="override"/>
-                                <annotationProcessorPaths combine.self="override"/>
+                                <!-- Error Prone runs inside the Maven JVM: .mvn/jvm.config opens the compiler to it. -->
+                                <compilerArgs>
+                                    <!-- processing: complains of every annotation that no processor claims. -->
+                                    <arg>-Xlint:all,-processing</arg>
+                                    <arg>-Xdoclint:all/protected,-missing</arg>
+                                    <!-- Required by Error Prone. -->
+                                    <arg>-XDcompilePolicy=simple</arg>
+                                    <arg>--should-stop=ifError=FLOW</arg>
+                                    <arg>-Xplugin:ErrorProne
+                                        -XepDisableWarningsInGeneratedCode
+                                        -XepExcludedPaths:.*/target/generated-(test-)?sources/.*
+                                        -Xep:DoNotCallSuggester:OFF
+                                        -Xep:NullAway:ERROR
+                                        -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                                </compilerArgs>
+                                <annotationProcessorPaths>
+                                    <path>
+                                        <groupId>com.google.errorprone</groupId>
+                                        <artifactId>error_prone_core</artifactId>
+                                        <version>${error-prone.version}</version>
+                                    </path>
+                                    <path>
+                                        <groupId>com.uber.nullaway</groupId>
+                                        <artifactId>nullaway</artifactId>
+                                        <version>${nullaway.version}</version>
+                                    </path>
+                                </annotationProcessorPaths>
                             </configuration>
                         </plugin>
                     </plugins>
@@ -738,22 +749,37 @@
             </build>
         </profile>
         <profile>
+            <!-- Each JDK adds warnings of its own, and the formatter may not know it: the sources are checked on JDK 17. -->
+            <id>newer-jdk</id>
+            <activation>
+                <jdk>[18,)</jdk>
+            </activation>
+            <properties>
+                <maven.javadoc.failOnWarnings>false</maven.javadoc.failOnWarnings>
+                <spotless.check.skip>true</spotless.check.skip>
+            </properties>
+        </profile>
+        <profile>
             <!-- Runs what takes long, and none of the tests of `./mvnw test`: ./mvnw -Plong verify -->
             <id>long</id>
             <properties>
                 <tests.included>long</tests.included>
-                <tests.excluded>evidence</tests.excluded>
+                <tests.excluded>pre-release,evidence</tests.excluded>
+                <its.excluded>pre-release</its.excluded>
                 <!-- Most of them wait most of the time. -->
-                <tests.forks>2</tests.forks>
+                <its.forks>2</its.forks>
                 <!-- After `./mvnw test` the classes are there; a jar beside them would count as a change of all that use it. -->
                 <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
             </properties>
         </profile>
         <profile>
-            <!-- What CI leaves out: the long tests on the other QUIC codec, and src/it/pre-release. ./mvnw -Ppre-release verify -->
+            <!-- What CI leaves out: the tag pre-release, more seeds, each QUIC codec alone, src/it/pre-release. ./mvnw -Ppre-release verify -->
             <id>pre-release</id>
             <properties>
-                <skipTests>true</skipTests>
+                <tests.included>pre-release,seeds</tests.included>
+                <tests.excluded>evidence</tests.excluded>
+                <its.included>pre-release</its.included>
+                <its.forks>2</its.forks>
             </properties>
         </profile>
         <profile>
@@ -761,6 +787,7 @@
             <id>evidence</id>
             <properties>
                 <tests.included>evidence</tests.included>
+                <tests.forks>1</tests.forks>
                 <evidence.heap>4g</evidence.heap>
                 <tests.excluded/>
             </properties>

@@ -17,6 +17,8 @@
         <automatic.module.name>io.barrel.p2p</automatic.module.name>
         <!-- The java command that runs the unit tests; that of the build if empty. CI gives that of a newer JDK for the short ones. -->
         <core.jvm/>
+        <!-- Many tests wait for sockets and timers. -->
+        <tests.forks>3</tests.forks>
         <protobuf.package>io.barrel.p2p.shaded.protobuf</protobuf.package>
         <protobuf.relocated>${project.build.directory}/protobuf-java-${protobuf.version}-relocated.jar</protobuf.relocated>
     </properties>
@@ -279,4 +281,14 @@ keep com.google.protobuf.MapEntry</echo>
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <!-- The long tests wait four fifths of their time. -->
+            <id>long</id>
+            <properties>
+                <tests.forks>4</tests.forks>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -19,6 +19,8 @@
         <copy.main>${project.build.directory}/generated-sources/transport</copy.main>
         <copy.test>${project.build.directory}/generated-test-sources/transport</copy.test>
         <copy.resources>${project.build.directory}/generated-test-resources</copy.resources>
+        <!-- The copies of the tests run one step later than the originals: see the profiles. -->
+        <skipTests>true</skipTests>
     </properties>
 
     <dependencies>
@@ -175,19 +177,18 @@
 
     <profiles>
         <profile>
-            <!-- CI has no time to run the long tests of the transport twice. -->
             <id>long</id>
             <properties>
-                <skipTests>true</skipTests>
+                <skipTests>false</skipTests>
+                <tests.included/>
+                <tests.excluded>long,pre-release,evidence</tests.excluded>
             </properties>
         </profile>
         <profile>
             <id>pre-release</id>
             <properties>
                 <skipTests>false</skipTests>
-                <tests.included>long</tests.included>
-                <tests.excluded>evidence</tests.excluded>
-                <tests.forks>2</tests.forks>
+                <tests.included>long,pre-release</tests.included>
             </properties>
         </profile>
     </profiles>

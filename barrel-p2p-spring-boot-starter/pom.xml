@@ -16,9 +16,9 @@
     <properties>
         <automatic.module.name>io.barrel.p2p.spring</automatic.module.name>
         <!-- The tests start many applications, which takes half the processor time with these. -->
-        <tests.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.options>
+        <its.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</its.jvm>
         <!-- Most of them wait, and start applications on one thread. -->
-        <tests.forks>2</tests.forks>
+        <tests.forks>3</tests.forks>
     </properties>
 
     <dependencies>
@@ -244,7 +244,7 @@
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
-                    <!-- Added to the parent's Error Prone and NullAway. -->
+                    <!-- Added to Error Prone and NullAway of the profile lint. -->
                     <annotationProcessorPaths combine.children="append">
                         <path>
                             <groupId>org.springframework.boot</groupId>

@@ -15,8 +15,7 @@
 
     <properties>
         <automatic.module.name>io.barrel.p2p.test</automatic.module.name>
-        <!-- A simulation runs on one thread, and takes a tenth less processor time than with G1. -->
-        <tests.options>-XX:+UseSerialGC</tests.options>
+        <its.jvm>-XX:+UseSerialGC</its.jvm>
     </properties>
 
     <dependencies>
@@ -102,10 +101,17 @@
 
     <profiles>
         <profile>
-            <!-- The fault tests on each QUIC codec alone; in other builds their clusters mix the two. -->
+            <!-- Long simulations run on one thread, and long enough for the optimizing compiler. -->
+            <id>long</id>
+            <properties>
+                <tests.jvm>-XX:+UseSerialGC</tests.jvm>
+            </properties>
+        </profile>
+        <profile>
+            <!-- Five times the seeds, and all fault tests on each QUIC codec alone; in other builds their clusters mix the two. -->
             <id>pre-release</id>
             <properties>
-                <tests.forks>2</tests.forks>
+                <tests.jvm>-XX:+UseSerialGC -Dsim.scale=5</tests.jvm>
             </properties>
             <build>
                 <plugins>
@@ -119,7 +125,7 @@
                                     <goal>verify</goal>
                                 </goals>
                                 <configuration>
-                                    <skipTests>false</skipTests>
+                                    <groups combine.self="override"/>
                                     <systemPropertyVariables>
                                         <faults.codec>incubator</faults.codec>
                                     </systemPropertyVariables>
@@ -134,7 +140,7 @@
                                     <goal>verify</goal>
                                 </goals>
                                 <configuration>
-                                    <skipTests>false</skipTests>
+                                    <groups combine.self="override"/>
                                     <systemPropertyVariables>
                                         <faults.codec>netty</faults.codec>
                                     </systemPropertyVariables>

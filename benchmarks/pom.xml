@@ -147,7 +147,7 @@
             <plugin>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <configuration>
-                    <!-- Added to the parent's Error Prone and NullAway. -->
+                    <!-- Added to Error Prone and NullAway of the profile lint. -->
                     <annotationProcessorPaths combine.children="append">
                         <path>
                             <groupId>org.openjdk.jmh</groupId>

@@ -11,7 +11,7 @@
     <name>Barrel P2P Demo</name>
     <description>Compiles what the sample application needs, and nothing else, and starts it: ./mvnw -f demo</description>
 
-    <!-- Beside this file, .mvn/maven.config sets the parent's profile `demo`, lets poms be read side by side, and silences
+    <!-- Beside this file, .mvn/maven.config sets the parent's profile `quick`, lets poms be read side by side, and silences
          the warning that modules which only tests need are not here. -->
     <modules>
         <module>../barrel-p2p-core</module>

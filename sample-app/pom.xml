@@ -17,7 +17,7 @@
         <maven.install.skip>true</maven.install.skip>
         <maven.deploy.skip>true</maven.deploy.skip>
         <!-- The tests start many applications, which takes half the processor time with these. -->
-        <tests.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</tests.options>
+        <its.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</its.jvm>
     </properties>
 
     <dependencies>
@@ -145,7 +145,7 @@
                             <goal>exec</goal>
                         </goals>
                         <configuration>
-                            <commandlineArgs>-Xlog:disable ${tests.options} -XX:ArchiveClassesAtExit=classes.jsa -Dspring.context.exit=onRefresh -jar "${project.build.directory}/unpacked/${project.build.finalName}.jar" --server.port=0</commandlineArgs>
+                            <commandlineArgs>-Xlog:disable ${its.jvm} -XX:ArchiveClassesAtExit=classes.jsa -Dspring.context.exit=onRefresh -jar "${project.build.directory}/unpacked/${project.build.finalName}.jar" --server.port=0</commandlineArgs>
                         </configuration>
                     </execution>
                 </executions>

@@ -76,7 +76,7 @@
 
     <profiles>
         <profile>
-            <!-- The projects that need other versions of libraries, other runtimes and Gradle, in place of those that CI runs. -->
+            <!-- The projects beside other libraries, or with other versions, other runtimes and Gradle, in place of those that CI runs. -->
             <id>pre-release</id>
             <build>
                 <plugins>

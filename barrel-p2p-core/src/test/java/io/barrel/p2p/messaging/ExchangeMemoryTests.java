@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What messages of others take is bounded, and comes back whatever becomes of them. */
@@ -100,6 +101,7 @@ class ExchangeMemoryTests {
 
     /** Six senders, each to two addresses, bring twice as much as there is memory for. */
     @Property(tries = 50)
+    @Tag("long")
     void messagesWithoutRoomWaitInOrder(@ForAll long seed) {
         ExchangeNet crowd = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 
 /**
  * Links come and go at any moment: each message is handled once, in order, and each call ends. Several are sent at the same moment, so that
@@ -18,6 +19,7 @@ import net.jqwik.api.Property;
 class ExchangePropertyTests {
 
     @Property(tries = 300)
+    @Tag("long")
     void onceAndInOrderOverAnyLinks(@ForAll long seed) {
         ExchangeNet net = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays 500 seeds of the {@link DeploymentScenario}, or those chosen as {@link DeploymentSeeds} describes. */
+/** Plays 100 seeds of the {@link DeploymentScenario}, or those chosen as {@link DeploymentSeeds} describes. */
 @Tag("long")
+@Tag("seeds")
 class DeploymentScenarioTests {
 
     @Test

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 final class DeploymentSeeds {
 
-    private static final int SEEDS = 500;
+    private static final int SEEDS = 100;
     private static final int REPORT_EVERY = 500;
 
     private final List<String> failures = new ArrayList<>();
@@ -36,7 +36,7 @@ final class DeploymentSeeds {
             return failures;
         }
         long from = Long.getLong("sim.from", 0);
-        long seeds = Long.getLong("sim.seeds", SEEDS);
+        long seeds = Long.getLong("sim.seeds", SEEDS * Long.getLong("sim.scale", 1));
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long begun = threads.getCurrentThreadCpuTime();
         for (long played = 1; played <= seeds; played++) {

@@ -30,9 +30,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member that is authenticated like the others, and lies: what it says is contained and counted. */
+@Tag("long")
 class HostileMemberTests {
 
     private static final String TOPIC = "barrel_p2p:roster";

@@ -9,11 +9,13 @@ import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.HyParViewConfig.Optimize;
 import java.time.Duration;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A network that comes apart for longer than anybody's views remember, and comes together again. */
+@Tag("long")
 class IslandTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -22,23 +22,24 @@ import org.junit.jupiter.api.Test;
  * Seeds that failed once stay in {@link #REGRESSIONS}.
  */
 @Tag("long")
+@Tag("seeds")
 class RandomScenarioTests {
 
-    private static final int SEEDS = 500;
+    private static final int SEEDS = 100;
 
     /** Whole nodes take longer. */
-    private static final int WHOLE_SEEDS = 200;
+    private static final int WHOLE_SEEDS = 40;
 
-    private static final int CLOCK_SEEDS = 60;
+    private static final int CLOCK_SEEDS = 12;
 
-    private static final int CLAIM_SEEDS = 100;
+    private static final int CLAIM_SEEDS = 20;
 
     /** A node accepts an edge while the other one ends the link and makes another. */
     private static final long CLAIM_REGRESSION = 3905;
 
-    private static final int MAP_SEEDS = 60;
+    private static final int MAP_SEEDS = 12;
 
-    private static final int STORE_SEEDS = 60;
+    private static final int STORE_SEEDS = 12;
 
     /** Lives, services and edges of nodes whose clocks were corrected, each of which once stayed behind. */
     private static final long[] CLOCK_REGRESSIONS = {85, 1384, 2044, 2650, 3149};
@@ -46,11 +47,11 @@ class RandomScenarioTests {
     /** Farewells that were announced and never fetched; a node that forgot what it offered before it had joined. */
     private static final long[] WHOLE_REGRESSIONS = {271, 441, 646, 2304};
 
-    /** Seeds beyond the first {@value #SEEDS} that once failed. */
+    /** Seeds that once failed. */
     private static final long[] REGRESSIONS = {2364, 3898, 3938, 4083, 6265, 9322, 13402};
 
     private static LongStream range(long from, int many) {
-        return LongStream.range(from, from + Long.getLong("sim.seeds", many));
+        return LongStream.range(from, from + Long.getLong("sim.seeds", many * Long.getLong("sim.scale", 1)));
     }
 
     private static LongStream seeds(int many, long... regressions) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.membership.HyParViewConfig;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** However many nodes leave at once, each that stays soon knows it of each. */
+@Tag("long")
 class ScaleDownTests {
 
     /** From the last stop until everybody knows who left. */

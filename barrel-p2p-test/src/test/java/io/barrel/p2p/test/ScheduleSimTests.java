@@ -15,9 +15,11 @@ import io.barrel.p2p.test.JobWatch.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which node runs a job when, on whole nodes in the simulator. */
+@Tag("long")
 class ScheduleSimTests {
 
     private static final int NODES = 5;

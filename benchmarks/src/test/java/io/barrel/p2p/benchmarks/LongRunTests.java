@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** That it runs and loses nothing, with very little of everything. Nothing is timed. */
-@Tag("long")
+@Tag("pre-release")
 class LongRunTests {
 
     @TempDir

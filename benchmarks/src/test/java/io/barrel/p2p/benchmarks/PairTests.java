@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** That the two processes run and count right, with next to no time for each measurement. Nothing is timed. */
-@Tag("long")
+@Tag("pre-release")
 class PairTests {
 
     @TempDir

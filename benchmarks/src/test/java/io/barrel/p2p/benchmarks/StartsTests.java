@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** That only one of the two applications has a node. Nothing is timed. */
-@Tag("long")
+@Tag("pre-release")
 class StartsTests {
 
     @Test

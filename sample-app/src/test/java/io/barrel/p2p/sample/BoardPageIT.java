@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -31,6 +32,7 @@ import org.openqa.selenium.Keys;
 /** The page of the sample in a browser, served by three real nodes. What they do not survive comes last. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "stops processes by signals")
+@Tag("pre-release")
 class BoardPageIT extends BrowserTest {
 
     private static final String MARKUP = "<img src=x onerror=\"window.struck=1\"><b>&amp;</b>";

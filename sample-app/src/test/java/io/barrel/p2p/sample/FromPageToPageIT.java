@@ -13,12 +13,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 
 /** A feature flag, reminders and pictures that come from the page of one node, as the page of another one shows them. */
+@Tag("pre-release")
 class FromPageToPageIT extends BrowserTest {
 
     private static final String CAPTION = "as it looks here";

@@ -16,10 +16,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ten nodes started at the same instant, all told of the same one. */
+@Tag("pre-release")
 class SimultaneousStartIT {
 
     private static final int COUNT = 10;

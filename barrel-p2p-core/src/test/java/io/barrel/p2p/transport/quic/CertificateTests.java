@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Another certificate for connections that begin, while others go on. */
@@ -83,6 +84,7 @@ class CertificateTests {
     }
 
     @Test
+    @Tag("long")
     void everyKindOfKeyThatIsTakenWorks() {
         for (SelfSigned made : List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
             a.transport.certificate(made.key(), made.x509());

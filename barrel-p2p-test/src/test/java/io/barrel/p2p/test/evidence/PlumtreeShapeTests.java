@@ -8,10 +8,12 @@ import io.barrel.p2p.test.Latency;
 import io.barrel.p2p.test.SimCluster;
 import io.barrel.p2p.test.SimSettings;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The experiments of {@link PlumtreeEvidenceTests} in small. */
+@Tag("long")
 class PlumtreeShapeTests {
 
     private static final int NODES = 300;

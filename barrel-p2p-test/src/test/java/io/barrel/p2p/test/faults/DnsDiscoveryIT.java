@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Nodes that find each other through one DNS name alone, as the pods behind a headless service do: the name has the addresses of
  * those that run, and a node that comes back has another address.
  */
+@Tag("pre-release")
 class DnsDiscoveryIT {
 
     private static final int NODES = 4;

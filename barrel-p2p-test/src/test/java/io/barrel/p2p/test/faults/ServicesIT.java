@@ -17,6 +17,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * every second. The same processes go through all of it; each scenario begins and ends with all twelve alive.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("pre-release")
 class ServicesIT {
 
     private static final int NODES = 12;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
 import org.springframework.cache.Cache.ValueWrapper;
 
 /** That every benchmark runs and does what its name says. Nothing is timed. */
+@Tag("pre-release")
 class BenchmarksTests {
 
     @Test

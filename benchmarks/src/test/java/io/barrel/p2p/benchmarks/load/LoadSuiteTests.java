@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** That both processes run and count right, with a load that no node notices. */
+@Tag("pre-release")
 class LoadSuiteTests {
 
     @Test
@@ -16,7 +17,6 @@ class LoadSuiteTests {
     }
 
     @Test
-    @Tag("long")
     void endpointIsInTheProcessThatIsCalled() throws IOException, InterruptedException {
         assertThat(LoadSuite.row(EndpointLoads.BODY, 2)).contains("| 2 | 413, 413 |");
     }

@@ -19,7 +19,7 @@ class MixedLoadTests {
 
     /** All processes run, with a minute that has hardly begun when it ends. */
     @Test
-    @Tag("long")
+    @Tag("pre-release")
     void tableHasARowForEachMinuteAndTheTrends() throws IOException, InterruptedException {
         assertThat(MixedLoad.run(1, Duration.ofMillis(3)))
                 .containsPattern("\\| 1( \\| \\d+){8} \\|\n\\| Upward trend( \\| too short to tell){8} \\|")

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
  * started again; then it is looked at what they say, and at what the rules and the dashboard find of it.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each node has a loopback address of its own")
+@Tag("pre-release")
 class ComposeIT {
 
     private static final Path LOGS = Path.of("target/it-logs/ComposeIT").toAbsolutePath();

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * have joined from those that have not, or have lost their peers.
  */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "each pod has a loopback address of its own")
+@Tag("pre-release")
 class KubernetesIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

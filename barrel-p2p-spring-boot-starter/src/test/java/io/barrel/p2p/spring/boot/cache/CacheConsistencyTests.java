@@ -8,6 +8,7 @@ import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
@@ -22,6 +23,7 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
  *
  * @see SimSeeds
  */
+@Tag("long")
 class CacheConsistencyTests {
 
     @AutoClose

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.cache;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
@@ -13,6 +14,7 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 
 /** As {@link CacheConsistencyTests}, for cache managers of the application, and with {@link CacheKeyWriter} beans. */
+@Tag("long")
 class WrappedCacheConsistencyTests {
 
     @Test

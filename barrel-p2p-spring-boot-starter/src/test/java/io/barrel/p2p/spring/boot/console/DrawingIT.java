@@ -11,12 +11,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.By;
 
 /** What is drawn of clusters of any size and with names as hosts of a cloud have them, in a browser. */
+@Tag("pre-release")
 class DrawingIT extends InBrowserTest {
 
     /** Each text that can be seen, as the rectangle it takes, turned as it is; and what is wrong with it. */

@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of an application among twelve nodes, in a browser. */
+@Tag("pre-release")
 class WholeClusterIT extends InBrowserTest {
 
     private static final String MEMBERS = "Members of the cluster, newest change first";

@@ -34,14 +34,14 @@ class SpringCloudPageTests {
     /** The project in src/it is built with them. */
     @Test
     void dependenciesAreThoseOfTheProjectThatIsBuilt() throws IOException {
-        String built = Files.readString(Path.of("../src/it/spring-cloud/pom.xml"))
+        String built = Files.readString(Path.of("../src/it/pre-release/spring-cloud/pom.xml"))
                 .replace("${spring-cloud.version}", "2025.1.4")
                 .replaceAll("\\s+", "");
 
         assertThat(Page.of(PAGE).blocks("xml"))
                 .hasSize(2)
                 .allSatisfy(block -> assertThat(built).contains(block.replaceAll("\\s+", "")));
-        assertThat(Files.readString(Path.of("../src/it/spring-cloud/pom.xml")))
+        assertThat(Files.readString(Path.of("../src/it/pre-release/spring-cloud/pom.xml")))
                 .contains("<spring-cloud.version>2025.1.4</spring-cloud.version>");
     }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checks the licences in the bill of materials. */
-class DependencyLicenceTests {
+/** Checks the licences in the bill of materials, which is made with the jar. */
+class DependencyLicenceIT {
 
     private static final Path BILL = Path.of("target/classes/META-INF/sbom/barrel-p2p-spring-boot-starter.cdx.json");
 
