@@ -1,6 +1,5 @@
 package io.barrel.p2p.node;
 
-import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipInput;
 import io.barrel.p2p.gossip.GossipMessage;
@@ -134,48 +133,6 @@ final class Farewell {
         }
     }
 
-    /** Handles an input of the node, which may be an answer. */
-    void notice(NodeInput input, long now) {
-        if (!saying) {
-            return;
-        }
-        if (input instanceof NodeInput.Received received) {
-            if (received.message() instanceof Disconnect answer) {
-                onAnswer(received.from().node(), answer, now);
-            }
-        } else if (input instanceof NodeInput.Linked linked) {
-            onLinked(linked.peer().node(), linked.over(), now);
-        } else if (input instanceof NodeInput.Relinked relinked) {
-            onLinked(relinked.peer(), relinked.over(), now);
-        } else if (input instanceof NodeInput.TimerFired fired) {
-            if (fired.timer() instanceof NodeTimer.Farewell) {
-                onTimer(now);
-            }
-        } else if (input instanceof NodeInput.ConnectFailed failed) {
-            onLost(failed.peer(), now);
-        } else if (input instanceof NodeInput.Unlinked unlinked) {
-            onLost(unlinked.peer(), now);
-        } else if (input instanceof NodeInput.OfMembership
-                || input instanceof NodeInput.OfExchange
-                || input instanceof NodeInput.Publish
-                || input instanceof NodeInput.Relay
-                || input instanceof NodeInput.Told
-                || input instanceof NodeInput.Lifted
-                || input instanceof NodeInput.Moved
-                || input instanceof NodeInput.Seek
-                || input instanceof NodeInput.ContactsTried
-                || input instanceof NodeInput.OfSync
-                || input instanceof NodeInput.HandOver
-                || input instanceof NodeInput.ContactFound
-                || input instanceof NodeInput.ProbeEnded
-                || input instanceof NodeInput.Introduced
-                || input instanceof NodeInput.ClockRead) {
-            // None of them is an answer.
-        } else {
-            throw new UnhandledCaseException(input);
-        }
-    }
-
     /** Asks a peer over an edge that does not exist. It answers that it does not know the edge, or that it leaves. */
     private void ask(NodeId peer, long now) {
         long edge = random.nextLong() | 1;
@@ -184,7 +141,8 @@ final class Farewell {
         effects.send(peer, question);
     }
 
-    private void onAnswer(NodeId peer, Disconnect answer, long now) {
+    /** A peer has refused an edge, which may answer a question. */
+    void onAnswer(NodeId peer, Disconnect answer, long now) {
         Question question = asked.get(peer);
         if (question == null || question.edge() != answer.edge()) {
             return;
@@ -200,7 +158,8 @@ final class Farewell {
         proceed(now);
     }
 
-    private void onLinked(NodeId peer, @Nullable Route over, long now) {
+    /** A link is up, or was replaced. */
+    void onLinked(NodeId peer, @Nullable Route over, long now) {
         if (over != null) {
             // The nodes in between may leave as well.
             onLost(peer, now);
@@ -213,7 +172,8 @@ final class Farewell {
         }
     }
 
-    private void onLost(NodeId peer, long now) {
+    /** A link has ended, or a dial has failed. */
+    void onLost(NodeId peer, long now) {
         dialled.remove(peer);
         asked.remove(peer);
         dismiss(peer, now);
@@ -226,7 +186,10 @@ final class Farewell {
         }
     }
 
-    private void onTimer(long now) {
+    void onTimer(long now) {
+        if (!saying) {
+            return;
+        }
         long passed = now - since;
         boolean heard = asked.isEmpty() && witnesses > 0;
         if (passed >= (heard ? FURTHER_MILLIS : patience())) {

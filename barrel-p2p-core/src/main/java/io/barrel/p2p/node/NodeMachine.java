@@ -101,7 +101,7 @@ public final class NodeMachine {
                 () -> overlay.membership().activeCount() > 0,
                 this::handedOver);
         this.handOver = new HandOver(self, parts, ports.links(), effects);
-        this.presence = new Presence(overlay, gossip, roster, parts, farewell, handOver, steps::add, () -> now);
+        this.presence = new Presence(overlay, gossip, roster, parts, farewell, handOver, steps, () -> now);
         this.exchange = new NodeExchange(
                 settings,
                 ports,
@@ -184,10 +184,7 @@ public final class NodeMachine {
         } else {
             handled++;
             look();
-            steps.add(() -> {
-                farewell.notice(input, now);
-                dispatch(input);
-            });
+            steps.add(() -> dispatch(input));
         }
         steps.take(failure);
     }
@@ -222,14 +219,18 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.Publish publish) {
             gossip.handle(new GossipInput.Publish(publish.topic(), publish.payload(), publish.context()));
         } else if (input instanceof NodeInput.Linked linked) {
+            farewell.onLinked(linked.peer().node(), linked.over(), now);
             links.linked(linked);
             handOver.linked(linked.peer().node(), now);
         } else if (input instanceof NodeInput.Relinked relinked) {
+            farewell.onLinked(relinked.peer(), relinked.over(), now);
             links.relinked(relinked);
         } else if (input instanceof NodeInput.Unlinked unlinked) {
+            farewell.onLost(unlinked.peer(), now);
             links.unlinked(unlinked);
             handOver.unlinked(unlinked.peer(), unlinked.loss() == MembershipInput.Loss.PEER_STOPPED, now);
         } else if (input instanceof NodeInput.ConnectFailed failed) {
+            farewell.onLost(failed.peer(), now);
             links.connectFailed(failed);
             handOver.connectFailed(failed.peer(), now);
         } else if (input instanceof NodeInput.Relay relay) {
@@ -284,7 +285,7 @@ public final class NodeMachine {
         } else if (timer instanceof NodeTimer.HandOver) {
             handOver.tick(now);
         } else if (timer instanceof NodeTimer.Farewell) {
-            // Handled by the farewell already.
+            farewell.onTimer(now);
         } else {
             throw new UnhandledCaseException(timer);
         }
@@ -294,6 +295,9 @@ public final class NodeMachine {
         if (message instanceof MessageFrame of) {
             exchange.handle(new ExchangeInput.Received(from.node(), of));
         } else if (message instanceof MembershipMessage of) {
+            if (of instanceof MembershipMessage.Disconnect answer) {
+                farewell.onAnswer(from.node(), answer, now);
+            }
             overlay.handle(new MembershipInput.Received(from, of));
         } else if (message instanceof GossipFrame of) {
             gossip.received(from.node(), of);

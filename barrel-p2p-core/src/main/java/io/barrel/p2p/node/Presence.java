@@ -8,7 +8,6 @@ import io.barrel.p2p.roster.RosterInput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Whether a node takes part in its cluster. It joins and leaves with all its protocols. */
@@ -20,9 +19,10 @@ final class Presence {
     private final ReplicatedParts parts;
     private final Farewell farewell;
     private final HandOver handOver;
-    private final Consumer<Runnable> steps;
+    private final Steps steps;
     private final LongSupplier clock;
     private boolean takesPart;
+    private List<NodeId> formerNeighbours = List.of();
 
     /**
      * Creates it for a node that does not take part yet.
@@ -37,7 +37,7 @@ final class Presence {
             ReplicatedParts parts,
             Farewell farewell,
             HandOver handOver,
-            Consumer<Runnable> steps,
+            Steps steps,
             LongSupplier clock) {
         this.overlay = overlay;
         this.gossip = gossip;
@@ -61,18 +61,7 @@ final class Presence {
         boolean leaves = input instanceof MembershipInput.Leave;
         boolean begins = input instanceof MembershipInput.Start || input instanceof MembershipInput.ContactReached;
         if (leaves && takesPart) {
-            // The roster must broadcast the news before the overlay leaves, because former neighbours do not pass it
-            // on.
-            takesPart = false;
-            handOver.remember(overlay.neighbours(), roster.roster().view());
-            parts.sync(new SyncInput.Left(), clock.getAsLong());
-            gossip.handle(new GossipInput.LastWords());
-            parts.tell(new PartInput.Leaving(), clock.getAsLong());
-            // The parts must broadcast their last entries before the roster announces that this node leaves.
-            steps.accept(() -> steps.accept(() -> {
-                roster.handle(new RosterInput.Leave());
-                steps.accept(() -> leave(input));
-            }));
+            steps.runInOrder(leaveSteps());
             return;
         }
         if (leaves) {
@@ -88,10 +77,40 @@ final class Presence {
         overlay.handle(input);
     }
 
-    private void leave(MembershipInput input) {
-        List<NodeId> neighbours = overlay.neighbours().stream().map(Peer::node).toList();
-        overlay.handle(input);
-        // After the other machines have learned that the neighbours are gone.
-        steps.accept(() -> farewell.begin(neighbours, clock.getAsLong()));
+    /** The order of leaving. News must be broadcast while the node is in the overlay: former neighbours do not pass it on. */
+    private List<Runnable> leaveSteps() {
+        return List.of(
+                this::stopParts,
+                this::awaitLastBroadcasts,
+                this::announceLeave,
+                this::leaveOverlay,
+                this::beginFarewell);
+    }
+
+    /** Remembers the members for the hand-over, and has the parts write their last entries. */
+    private void stopParts() {
+        takesPart = false;
+        handOver.remember(overlay.neighbours(), roster.roster().view());
+        parts.sync(new SyncInput.Left(), clock.getAsLong());
+        gossip.handle(new GossipInput.LastWords());
+        parts.tell(new PartInput.Leaving(), clock.getAsLong());
+    }
+
+    private void awaitLastBroadcasts() {
+        // The parts have enqueued their broadcasts by now, so these run before the next step.
+    }
+
+    private void announceLeave() {
+        roster.handle(new RosterInput.Leave());
+    }
+
+    private void leaveOverlay() {
+        formerNeighbours = overlay.neighbours().stream().map(Peer::node).toList();
+        overlay.handle(new MembershipInput.Leave());
+    }
+
+    /** The other machines have learned by now that the neighbours are gone. */
+    private void beginFarewell() {
+        farewell.begin(formerNeighbours, clock.getAsLong());
     }
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.node;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,14 @@ final class Steps {
     /** Adds a step after everything that follows from the steps before it. */
     void addLater(Runnable step) {
         later.add(step);
+    }
+
+    /** Runs the first step now, and each other after the steps that its predecessor has added. A failure ends the sequence. */
+    void runInOrder(List<Runnable> sequence) {
+        sequence.get(0).run();
+        if (sequence.size() > 1) {
+            add(() -> runInOrder(sequence.subList(1, sequence.size())));
+        }
     }
 
     /**
