@@ -114,7 +114,8 @@ final class Capabilities implements Capability {
                 contact -> ContactSpec.parse(contact, config.listenPort()),
                 notRunning);
         this.gossip = new GossipClient(running::get, config.gossip(), shared.subscribers, notRunning);
-        this.messaging = new MessagingClient(running::get, config.messaging(), shared.handlers, notRunning);
+        this.messaging = new MessagingClient(
+                () -> running.get().flatMap(NodeEngine::messaging), config.messaging(), shared.handlers, notRunning);
         this.services = new ServiceRegistryClient(
                 running::get,
                 messaging,

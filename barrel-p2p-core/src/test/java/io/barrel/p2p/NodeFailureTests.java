@@ -124,7 +124,7 @@ class NodeFailureTests extends LocalNodesTest {
         LocalNode other = startOther();
         long before = incarnation();
 
-        clock.failOnceBelow("FrameSorter");
+        clock.failOnceBelow("InboundHandler");
 
         await().atMost(PATIENCE).until(clock::hasFailed);
         assertThat(other.p2p.neighbours(NodeId.of("failing@test"), PATIENCE)).succeedsWithin(PATIENCE);

@@ -11,10 +11,10 @@ import io.barrel.p2p.messaging.Call;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.messaging.MessagingPort;
 import io.barrel.p2p.messaging.MessagingStatus;
 import io.barrel.p2p.messaging.Run;
 import io.barrel.p2p.metrics.RequestStatistics;
-import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.stream.StreamPort;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.wire.Bounds;
@@ -28,7 +28,7 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Messages between the application and its node: those it sends, and those for its handlers. */
-public final class ApplicationMessages {
+public final class ApplicationMessages implements MessagingPort {
 
     /** How many messages may be under way. */
     static final int MAX_PENDING = 65_536;
@@ -41,7 +41,7 @@ public final class ApplicationMessages {
 
     private final MessagingParts parts;
     private final Requests requests;
-    private final Consumer<NodeInput> machine;
+    private final Consumer<ExchangeInput> machine;
     private final RequestStatistics statistics;
     private final Inboxes inboxes;
     private final Limit limit;
@@ -61,7 +61,7 @@ public final class ApplicationMessages {
     public ApplicationMessages(
             MessagingParts parts,
             Requests requests,
-            Consumer<NodeInput> machine,
+            Consumer<ExchangeInput> machine,
             RequestStatistics statistics,
             Loop loop,
             DoubleSupplier fullestQueue) {
@@ -76,7 +76,8 @@ public final class ApplicationMessages {
         this.inboxes = new Inboxes(parts, input -> requests.post(() -> feed(input)), loop);
     }
 
-    /** Sends a message. Any thread. The payload is copied once the limit has room for it. */
+    /** The payload is copied once the limit has room for it. */
+    @Override
     public CompletableFuture<ByteBuffer> submit(
             NodeId to,
             String address,
@@ -116,7 +117,7 @@ public final class ApplicationMessages {
         return submit(node, StreamPort.ADDRESS, ByteBuffer.allocate(0), Map.of(), true, REACH_MILLIS);
     }
 
-    /** The current counts. Any thread. */
+    @Override
     public MessagingStatus status() {
         return new MessagingStatus(
                 limit.taken(), inboxes.handling(), parts.handlers().size());
@@ -142,7 +143,7 @@ public final class ApplicationMessages {
 
     /** Passes an event of this node to the exchange. On the loop. */
     void feed(ExchangeInput input) {
-        machine.accept(new NodeInput.OfExchange(input));
+        machine.accept(input);
         if (input instanceof ExchangeInput.Taken taken) {
             inboxes.taken(taken.delivery());
         }

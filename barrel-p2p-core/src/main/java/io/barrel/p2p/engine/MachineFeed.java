@@ -2,6 +2,7 @@ package io.barrel.p2p.engine;
 
 import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.loop.Completions;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.transport.Loop;
@@ -25,7 +26,7 @@ final class MachineFeed {
     private final Loop loop;
     private final Completions completions;
     private final Runnable handled;
-    private final Deque<NodeInput> inputs = new ArrayDeque<>();
+    private final Deque<ProtocolInput> inputs = new ArrayDeque<>();
     private boolean feeding;
 
     /**
@@ -46,7 +47,7 @@ final class MachineFeed {
         return feeding;
     }
 
-    void feed(NodeInput input) {
+    void feed(ProtocolInput input) {
         if (feeding) {
             inputs.add(input);
             return;
@@ -54,7 +55,7 @@ final class MachineFeed {
         feeding = true;
         completions.begin();
         try {
-            for (NodeInput next = input; next != null; next = inputs.poll()) {
+            for (ProtocolInput next = input; next != null; next = inputs.poll()) {
                 handle(next, input);
             }
         } finally {
@@ -70,7 +71,7 @@ final class MachineFeed {
      *
      * @param origin the input from which this one results, or itself
      */
-    private void handle(NodeInput input, NodeInput origin) {
+    private void handle(ProtocolInput input, ProtocolInput origin) {
         try {
             machine.handle(input, loop.now());
         } catch (RuntimeException e) {
@@ -84,7 +85,7 @@ final class MachineFeed {
         }
     }
 
-    private static boolean isOfPeer(NodeInput input) {
+    private static boolean isOfPeer(ProtocolInput input) {
         return input instanceof NodeInput.Received
                 || input instanceof NodeInput.Relay
                 || input instanceof NodeInput.Linked
@@ -94,15 +95,13 @@ final class MachineFeed {
     }
 
     /** The input as it may be logged, without payloads and entries. */
-    private static Object shown(NodeInput input) {
+    private static Object shown(ProtocolInput input) {
         if (input instanceof NodeInput.OfMembership || input instanceof NodeInput.TimerFired) {
             return input;
         }
         if (input instanceof NodeInput.Received received) {
             return received.message().getClass().getSimpleName() + " of " + received.from();
         }
-        return (input instanceof NodeInput.OfExchange of ? of.input() : input)
-                .getClass()
-                .getSimpleName();
+        return input.getClass().getSimpleName();
     }
 }

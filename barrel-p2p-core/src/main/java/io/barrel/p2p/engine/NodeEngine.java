@@ -17,7 +17,6 @@ import io.barrel.p2p.membership.MembershipPort;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.MessagingPort;
-import io.barrel.p2p.messaging.MessagingStatus;
 import io.barrel.p2p.metrics.SharedLimit;
 import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.path.PathPort;
@@ -49,6 +48,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -62,14 +62,7 @@ import org.slf4j.LoggerFactory;
  * cannot be started again.
  */
 public final class NodeEngine
-        implements BackupPort,
-                GossipPort,
-                MembershipPort<ContactSpec>,
-                MessagingPort,
-                ServicePort,
-                LockPort,
-                PathPort,
-                StreamPort {
+        implements BackupPort, GossipPort, MembershipPort<ContactSpec>, ServicePort, LockPort, PathPort, StreamPort {
 
     /** How long leaving and each step of stopping may take, in milliseconds. */
     static final long GRACE = 500;
@@ -80,6 +73,7 @@ public final class NodeEngine
     private final Revoking revoking;
     private final OwnLife life;
     private final Overlay overlay;
+    private final Optional<MessagingPort> messaging;
     private final NodeAuthenticator authenticator;
     private final NodeUpkeep upkeep;
     private final Publications publications;
@@ -117,6 +111,7 @@ public final class NodeEngine
                 this::feed);
         this.life = new OwnLife(context, () -> requests.post(() -> feed(new NodeInput.Seek())));
         this.overlay = new Overlay(context, store, sync, revoking, life, this::clockSet);
+        this.messaging = Optional.of(overlay.messages());
         this.upkeep = new NodeUpkeep(context, overlay);
         this.participation = new Participation(self, overlay, upkeep.announcement(), requests);
         this.paths = new LinkPaths(overlay.links(), loop, requests);
@@ -142,7 +137,7 @@ public final class NodeEngine
     /** Restores the replicas from the store, opens the transport, and begins to join. */
     public void start() {
         store.restore(context.store.takeContent());
-        context.bound.door().open(authenticator, overlay);
+        context.bound.door().open(authenticator, overlay.listener());
         Peer self = context.self();
         log.atInfo()
                 .addKeyValue("node", self.node())
@@ -206,22 +201,9 @@ public final class NodeEngine
         return publications.add(new NodeInput.Publish(topic, payload, context));
     }
 
-    /** Sends a message; see {@link io.barrel.p2p.messaging.Messaging}. The caller does not change the payload any more. */
-    @Override
-    public CompletableFuture<ByteBuffer> submit(
-            NodeId to,
-            String address,
-            ByteBuffer payload,
-            Map<String, String> context,
-            boolean wantsReply,
-            Duration timeout) {
-        return overlay.messages().submit(to, address, payload, context, wantsReply, timeout.toMillis());
-    }
-
-    /** The current counts of messages. */
-    @Override
-    public MessagingStatus messaging() {
-        return overlay.messages().status();
+    /** Messages of the application; never empty. The same object each time, so that sending does not allocate one. */
+    public Optional<MessagingPort> messaging() {
+        return messaging;
     }
 
     /** How much of a limit is taken, from 0 to 1. */
@@ -421,7 +403,7 @@ public final class NodeEngine
     private void endRequests() {
         context.requests.post(() -> {
             // First, because messages know whether they may have been handled.
-            feed(new NodeInput.OfExchange(new ExchangeInput.Stop()));
+            overlay.feed(new ExchangeInput.Stop());
             overlay.streams().stop();
             context.requests.close();
         });

@@ -23,16 +23,15 @@ import io.barrel.p2p.loop.NodeTimers;
 import io.barrel.p2p.loop.Request;
 import io.barrel.p2p.loop.Requests;
 import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipInput.Loss;
-import io.barrel.p2p.membership.MembershipMessage;
 import io.barrel.p2p.membership.MembershipOutput;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.memory.Memory;
-import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.Handlers;
 import io.barrel.p2p.node.NodeFrames;
@@ -43,8 +42,6 @@ import io.barrel.p2p.node.NodePorts;
 import io.barrel.p2p.relay.RelayOutput;
 import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.PartOutput;
-import io.barrel.p2p.replica.ReplicaFrame;
-import io.barrel.p2p.replica.ReplicaMessage;
 import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.replica.SyncOutput;
 import io.barrel.p2p.roster.Roster;
@@ -59,20 +56,16 @@ import io.barrel.p2p.transport.LinkTable;
 import io.barrel.p2p.transport.Loop;
 import io.barrel.p2p.transport.Transport;
 import io.barrel.p2p.transport.TransportListener;
-import io.barrel.p2p.wire.Frame;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import io.barrel.p2p.wire.Route;
 import io.barrel.p2p.wire.Session;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes events of the transport to the machines and the link table of a node, and carries out what they ask for. On the loop. */
-final class Overlay
-        implements Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput>, TransportListener, LinkTable.Owner {
+/** Drives the machines and the link table of a node: tells them of links and timers, and carries out their effects. On the loop. */
+final class Overlay implements Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput>, LinkTable.Owner {
 
     private static final Logger log = LoggerFactory.getLogger(Overlay.class);
 
@@ -96,7 +89,7 @@ final class Overlay
     private final Probes probes;
     private final ApplicationMessages messages;
     private final ApplicationStreams streams;
-    private final FrameSorter frames;
+    private final InboundHandler inbound;
     private final ChannelGc gc;
     private final MachineFeed feed;
     private final RelayedLinks relayed;
@@ -185,7 +178,7 @@ final class Overlay
                         threads.beside,
                         threads.replies),
                 requests,
-                this::feed,
+                feed::feed,
                 context.shared.statistics.requests(),
                 loop,
                 machine::fullestQueue);
@@ -199,7 +192,7 @@ final class Overlay
                 context.runtime.clock(),
                 requests,
                 context.shared.statistics.streams());
-        this.frames = new FrameSorter(links, context.shared.statistics, this::handle, streams);
+
         this.gc = new ChannelGc(
                 context.config.channelGc().sweepPeriod(),
                 context.config.channelGc().minAge(),
@@ -209,12 +202,18 @@ final class Overlay
                 peer -> machine.awaitsReceipt(peer) || streams.awaitsReceipt(peer),
                 context.shared.statistics.channelsReaped());
         this.refusals = new Refusals(context.shared.statistics, view::isLinked, links::send);
+        this.inbound = new InboundHandler(context, this, feed, refusals);
         this.renewal = new LinkRenewal(links, loop, () -> context.self().address(), () -> incarnation);
         this.display = new OverlayDisplay(context, machine, links, contacts);
     }
 
     private NodeId self() {
         return context.settings.self().node();
+    }
+
+    /** Receives what the transport reports. */
+    TransportListener listener() {
+        return inbound;
     }
 
     /** The state that users see. Any thread. */
@@ -288,8 +287,7 @@ final class Overlay
         feed(new MembershipInput.Leave());
     }
 
-    @Override
-    public void linkUp(Link link, @Nullable DialRequest dial) {
+    void linkUp(Link link, @Nullable DialRequest dial) {
         Optional<DialFailure> bar = barrier.against(link.peer());
         if (bar.isPresent()) {
             // It was revoked after the handshake.
@@ -308,8 +306,7 @@ final class Overlay
         publish();
     }
 
-    @Override
-    public void dialFailed(DialRequest dial, DialFailure failure) {
+    void dialFailed(DialRequest dial, DialFailure failure) {
         links.dialFailed(dial, failure);
         contacts.dialFailed(dial, failure);
         clocks.dialFailed(dial, failure);
@@ -317,35 +314,9 @@ final class Overlay
         publish();
     }
 
-    @Override
-    public void drained(Link link, int lane) {
-        if (lane < Link.LANES) {
-            feed(new NodeInput.OfExchange(new ExchangeInput.Drained(link.peer(), lane)));
-        } else {
-            streams.drained(link.peer(), lane - Link.LANES);
-        }
-    }
-
-    @Override
-    public void linkDown(Link link, LinkEnd end) {
+    void linkDown(Link link, LinkEnd end) {
         links.linkDown(link, end);
         publish();
-    }
-
-    @Override
-    public void frame(Link link, Frame frame) {
-        frames.take(link, frame);
-    }
-
-    private void handle(Link link, ProtocolMessage message) {
-        if (message instanceof ReplicaFrame replica && replica.message() instanceof ReplicaMessage.Declined declined) {
-            refusals.told(link.peer(), declined, clocks.areKnownToDiffer(), loop.now());
-            return;
-        }
-        feed(new NodeInput.Received(LinkView.peer(link), message));
-        if (message instanceof MembershipMessage.NeighborReply reply && !reply.accepted()) {
-            contacts.refused(link.peer());
-        }
     }
 
     /** Whether a neighbour has not read what was sent to it. */
@@ -403,16 +374,11 @@ final class Overlay
         feed(new NodeInput.ConnectFailed(peer, failure.isRefusal(), failure.detail()));
     }
 
-    @Override
-    public void relay(Route route, ByteBuffer packet) {
-        feed(new NodeInput.Relay(route, packet));
-    }
-
     private void feed(MembershipInput input) {
         feed(new NodeInput.OfMembership(input));
     }
 
-    void feed(NodeInput input) {
+    void feed(ProtocolInput input) {
         feed.feed(input);
     }
 
@@ -521,7 +487,7 @@ final class Overlay
             revoking.save();
             barrier.close(revoked.node());
         } else if (output instanceof NodeOutput.Violated violated) {
-            frames.violated(violated.peer(), violated.detail());
+            inbound.violated(violated.peer(), violated.detail());
         } else if (output instanceof NodeOutput.Dropped dropped) {
             context.shared.statistics.count(dropped);
         } else {

@@ -1,11 +1,12 @@
 package io.barrel.p2p.messaging;
 
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** An event that an {@link Exchange} handles. */
-public sealed interface ExchangeInput {
+public sealed interface ExchangeInput extends ProtocolInput {
 
     /** The application sends a message. */
     record Submit(Call call) implements ExchangeInput {}

@@ -72,7 +72,7 @@ public final class MessagingClient implements Messaging {
         }
         Optional<? extends MessagingPort> node = running.get();
         return node.isPresent()
-                ? node.get().submit(to, address, payload, Map.copyOf(context), wantsReply, timeout)
+                ? node.get().submit(to, address, payload, Map.copyOf(context), wantsReply, timeout.toMillis())
                 : notRunning(to, address, wantsReply);
     }
 
@@ -96,6 +96,6 @@ public final class MessagingClient implements Messaging {
 
     @Override
     public MessagingStatus status() {
-        return running.get().map(MessagingPort::messaging).orElse(MessagingStatus.NONE);
+        return running.get().map(MessagingPort::status).orElse(MessagingStatus.NONE);
     }
 }

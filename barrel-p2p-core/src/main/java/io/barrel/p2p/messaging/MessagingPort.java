@@ -2,7 +2,6 @@ package io.barrel.p2p.messaging;
 
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,8 +19,8 @@ public interface MessagingPort {
             ByteBuffer payload,
             Map<String, String> context,
             boolean wantsReply,
-            Duration timeout);
+            long timeoutMillis);
 
     /** The current counts. */
-    MessagingStatus messaging();
+    MessagingStatus status();
 }

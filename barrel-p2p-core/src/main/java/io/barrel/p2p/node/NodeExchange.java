@@ -1,6 +1,7 @@
 package io.barrel.p2p.node;
 
 import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.machine.ProtocolTimer;
@@ -87,8 +88,8 @@ final class NodeExchange {
     }
 
     /** Whether an input concerns only messages, so that the other protocols need not handle it. */
-    static boolean concerns(NodeInput input) {
-        return input instanceof NodeInput.OfExchange
+    static boolean concerns(ProtocolInput input) {
+        return input instanceof ExchangeInput
                 || input instanceof NodeInput.Relay
                 || (input instanceof NodeInput.Received received && isMessage(received.message()))
                 || (input instanceof NodeInput.TimerFired fired && fired.timer() instanceof ExchangeTimer);

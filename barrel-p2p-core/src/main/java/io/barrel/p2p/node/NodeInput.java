@@ -1,9 +1,9 @@
 package io.barrel.p2p.node;
 
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.MembershipInput;
-import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.replica.Command;
 import io.barrel.p2p.replica.ContactsResult;
 import io.barrel.p2p.replica.PartOutput;
@@ -20,7 +20,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An event that a node handles. */
-public sealed interface NodeInput {
+public sealed interface NodeInput extends ProtocolInput {
 
     /** An event of the overlay. {@code Start} and {@code Leave} concern the whole node. */
     record OfMembership(MembershipInput input) implements NodeInput {}
@@ -56,9 +56,6 @@ public sealed interface NodeInput {
      * @param detail the reason, as text for people
      */
     record ConnectFailed(NodeId peer, boolean refused, String detail) implements NodeInput {}
-
-    /** The application sends a message, or one of its handlers has finished. */
-    record OfExchange(ExchangeInput input) implements NodeInput {}
 
     /**
      * A packet of a link over other nodes must be sent to the first of them.

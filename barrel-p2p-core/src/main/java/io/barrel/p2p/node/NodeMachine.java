@@ -12,6 +12,7 @@ import io.barrel.p2p.gossip.GossipInput;
 import io.barrel.p2p.gossip.GossipTimer;
 import io.barrel.p2p.gossip.Plumtree;
 import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.machine.ProtocolTimer;
@@ -171,7 +172,7 @@ public final class NodeMachine {
      * @param when the time, in milliseconds of a clock that never goes back
      * @throws RuntimeException the first failure of a machine: a defect
      */
-    public void handle(NodeInput input, long when) {
+    public void handle(ProtocolInput input, long when) {
         now = when;
         RuntimeException failure = null;
         if (NodeExchange.concerns(input)) {
@@ -207,11 +208,11 @@ public final class NodeMachine {
         }
     }
 
-    private void dispatch(NodeInput input) {
+    private void dispatch(ProtocolInput input) {
         if (input instanceof NodeInput.Received received) {
             onReceived(received.from(), received.message());
-        } else if (input instanceof NodeInput.OfExchange of) {
-            exchange.handle(of.input());
+        } else if (input instanceof ExchangeInput of) {
+            exchange.handle(of);
         } else if (input instanceof NodeInput.TimerFired fired) {
             onTimer(fired.timer());
         } else if (input instanceof NodeInput.OfMembership of) {

@@ -16,7 +16,6 @@ import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.messaging.Runs;
 import io.barrel.p2p.metrics.RequestStatistics;
-import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.transport.ManualLoop;
 import io.barrel.p2p.wire.NodeId;
 import java.lang.management.ManagementFactory;
@@ -51,8 +50,8 @@ class ApplicationMessagesTests {
             loop,
             () -> fullest);
 
-    private void handle(NodeInput input) {
-        if (input instanceof NodeInput.OfExchange of && of.input() instanceof ExchangeInput.Submit submit) {
+    private void handle(ExchangeInput input) {
+        if (input instanceof ExchangeInput.Submit submit) {
             calls.add(submit.call());
         }
     }

@@ -19,7 +19,6 @@ import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.messaging.Runs;
 import io.barrel.p2p.metrics.RequestStatistics;
-import io.barrel.p2p.node.NodeInput;
 import io.barrel.p2p.transport.ManualLoop;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -44,7 +43,7 @@ class InboxesTests implements ExchangePorts {
     private final ApplicationMessages messages = new ApplicationMessages(
             new MessagingParts(MessagingConfig.DEFAULT, memory, handlers, thread, thread, thread),
             new Requests(loop, new Completions(thread, loop)),
-            input -> exchange.handle(((NodeInput.OfExchange) input).input(), loop.now()),
+            input -> exchange.handle(input, loop.now()),
             new RequestStatistics(),
             loop,
             exchange::fullness);

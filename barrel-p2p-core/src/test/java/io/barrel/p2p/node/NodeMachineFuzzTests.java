@@ -14,6 +14,7 @@ import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
 import io.barrel.p2p.gossip.GossipOutput;
 import io.barrel.p2p.gossip.MessageId;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.machine.ProtocolTimer;
@@ -99,7 +100,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         }
     }
 
-    private Optional<NodeInput> input(FuzzedRandom random) {
+    private Optional<ProtocolInput> input(FuzzedRandom random) {
         Peer peer = random.any(PEERS);
         return switch (random.nextInt(16)) {
             case 0 -> {
@@ -129,13 +130,13 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
             case 6, 7 -> timer(random);
             case 8 -> Optional.of(new NodeInput.Publish("t", ByteBuffer.wrap(random.bytes(9))));
             case 9 ->
-                Optional.of(new NodeInput.OfExchange(new ExchangeInput.Submit(new Call(
+                Optional.of(new ExchangeInput.Submit(new Call(
                         random.nextInt(4) == 0 ? SELF.node() : peer.node(),
                         ADDRESS,
                         ByteBuffer.wrap(random.bytes(9)),
                         Map.of(),
                         random.nextBoolean(),
-                        1_000))));
+                        1_000)));
             default ->
                 Hostile.decoded(() -> NodeFrames.decode(came(frame(random, peer))))
                         .flatMap(message -> message)
@@ -143,7 +144,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         };
     }
 
-    private Optional<NodeInput> timer(FuzzedRandom random) {
+    private Optional<ProtocolInput> timer(FuzzedRandom random) {
         if (timers.isEmpty()) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipMessage;
@@ -25,7 +26,7 @@ final class RunDigest {
         return value;
     }
 
-    void add(long now, int node, NodeInput input) {
+    void add(long now, int node, ProtocolInput input) {
         if (input instanceof NodeInput.OfMembership of) {
             add(now, node, of.input());
             return;

@@ -6,7 +6,6 @@ import io.barrel.p2p.messaging.ExchangeInput;
 import io.barrel.p2p.messaging.ExchangeOutput;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessagingFailure;
-import io.barrel.p2p.node.NodeInput;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +51,7 @@ final class SimMessages {
         int incarnation = node.incarnation();
         network.reach(node, () -> {
             if (node.isUp(incarnation)) {
-                network.input(node, new NodeInput.OfExchange(new ExchangeInput.Submit(call)));
+                network.input(node, new ExchangeInput.Submit(call));
             }
         });
     }
@@ -88,11 +87,10 @@ final class SimMessages {
             if (message.wantsReply()) {
                 network.input(
                         node,
-                        new NodeInput.OfExchange(new ExchangeInput.Replied(
-                                delivery, message.payload().duplicate())));
+                        new ExchangeInput.Replied(delivery, message.payload().duplicate()));
             }
         }
         delivery.end();
-        network.input(node, new NodeInput.OfExchange(new ExchangeInput.Taken(delivery)));
+        network.input(node, new ExchangeInput.Taken(delivery));
     }
 }

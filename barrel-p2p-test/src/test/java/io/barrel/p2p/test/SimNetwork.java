@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.gossip.GossipFrame;
 import io.barrel.p2p.gossip.GossipMessage;
+import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
 import io.barrel.p2p.machine.ProtocolOutput;
 import io.barrel.p2p.membership.HyParView;
@@ -372,7 +373,7 @@ final class SimNetwork {
     }
 
     /** Does nothing if the node is down or runs only HyParView. */
-    void input(SimNode node, NodeInput input) {
+    void input(SimNode node, ProtocolInput input) {
         NodeMachine machine = node.whole();
         if (machine != null) {
             handling(node);
