@@ -33,7 +33,7 @@ final class Answers {
             "that node could not reach this one for some time, and has not kept the reply";
 
     private final ExchangePorts ports;
-    private final Consumer<ExchangeOutput> outputs;
+    private final ExchangeContext context;
     private final Consumer<Conversation> pump;
     private final Shortage shortage;
 
@@ -43,9 +43,9 @@ final class Answers {
      * @param shortage takes the conversations with messages for which there is no memory now
      * @param pump sends what waits in a conversation
      */
-    Answers(ExchangePorts ports, Consumer<ExchangeOutput> outputs, Shortage shortage, Consumer<Conversation> pump) {
-        this.ports = ports;
-        this.outputs = outputs;
+    Answers(ExchangeContext context, Shortage shortage, Consumer<Conversation> pump) {
+        this.ports = context.ports();
+        this.context = context;
         this.shortage = shortage;
         this.pump = pump;
     }
@@ -118,7 +118,7 @@ final class Answers {
                 said = true;
             } else if (ports.handles(conversation.address)) {
                 conversation.ahead += next.messages();
-                outputs.accept(new ExchangeOutput.Deliver(next));
+                context.emit(new ExchangeOutput.Deliver(next));
             } else {
                 fail(conversation, next, MessagingFailure.NO_HANDLER, "that node has no handler for this address");
                 said = true;
@@ -148,7 +148,7 @@ final class Answers {
             if (first) {
                 conversation.ahead++;
             }
-            outputs.accept(beside(conversation, next, first));
+            context.emit(beside(conversation, next, first));
         }
     }
 

@@ -2,7 +2,6 @@ package io.barrel.p2p.messaging;
 
 import io.barrel.p2p.messaging.MessageFrame.Kind;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,17 +18,10 @@ final class CallingSide {
     private final Sender sender;
     private int epochs;
 
-    CallingSide(
-            MessagingConfig config,
-            ExchangePorts ports,
-            Consumer<ExchangeOutput> outputs,
-            Timers timers,
-            Speech speech,
-            Answers answers,
-            Sender sender) {
-        this.config = config;
-        this.ports = ports;
-        this.calls = new Calls(outputs, timers, this::abandon);
+    CallingSide(ExchangeContext context, Speech speech, Answers answers, Sender sender) {
+        this.config = context.config();
+        this.ports = context.ports();
+        this.calls = new Calls(context, this::abandon);
         this.speech = speech;
         this.answers = answers;
         this.sender = sender;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  */
 final class Calls {
 
-    private final Consumer<ExchangeOutput> outputs;
+    private final ExchangeContext context;
     private final Timers timers;
     private final Consumer<Call> abandoned;
     private final Deadlines deadlines = new Deadlines();
@@ -19,9 +19,9 @@ final class Calls {
      *
      * @param abandoned called with a call that was under way when its time was up or its caller stopped waiting
      */
-    Calls(Consumer<ExchangeOutput> outputs, Timers timers, Consumer<Call> abandoned) {
-        this.outputs = outputs;
-        this.timers = timers;
+    Calls(ExchangeContext context, Consumer<Call> abandoned) {
+        this.context = context;
+        this.timers = context.timers();
         this.abandoned = abandoned;
     }
 
@@ -37,21 +37,21 @@ final class Calls {
     /** Fails a call that cannot begin. */
     void refuse(Call call, MessagingFailure failure, String detail) {
         if (call.end()) {
-            outputs.accept(new ExchangeOutput.CallFailed(call, failure, detail));
+            context.emit(new ExchangeOutput.CallFailed(call, failure, detail));
         }
     }
 
     /** Ends a run that cannot begin; its messages begin one by one. */
     void divide(Call run, ByteBuffer payload) {
         if (run.end()) {
-            outputs.accept(new ExchangeOutput.Divide(run, payload));
+            context.emit(new ExchangeOutput.Divide(run, payload));
         }
     }
 
     void complete(Call call, ByteBuffer reply) {
         if (call.end()) {
             deadlines.remove(call);
-            outputs.accept(new ExchangeOutput.Completed(call, reply));
+            context.emit(new ExchangeOutput.Completed(call, reply));
         }
     }
 
@@ -62,7 +62,7 @@ final class Calls {
     void fail(Call call, MessagingFailure failure, String detail, String error, ByteBuffer payload) {
         if (call.end()) {
             deadlines.remove(call);
-            outputs.accept(new ExchangeOutput.CallFailed(call, failure, detail, error, payload));
+            context.emit(new ExchangeOutput.CallFailed(call, failure, detail, error, payload));
         }
     }
 
@@ -86,7 +86,7 @@ final class Calls {
     private void late(Call call) {
         if (call.end()) {
             abandoned.accept(call);
-            outputs.accept(new ExchangeOutput.CallFailed(
+            context.emit(new ExchangeOutput.CallFailed(
                     call, MessagingFailure.TIMEOUT, "no answer within " + call.timeoutMillis() + " ms" + circle(call)));
         }
     }

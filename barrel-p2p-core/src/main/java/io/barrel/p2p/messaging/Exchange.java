@@ -51,11 +51,12 @@ public final class Exchange {
         this.ports = ports;
         this.effects = effects;
         this.timers = new Timers(effects);
-        this.speech = new Speech(effects, timers, peer -> correspondent(peer).linked);
+        ExchangeContext context = new ExchangeContext(config, ports, effects, timers);
+        this.speech = new Speech(context, peer -> correspondent(peer).linked);
         this.shortage = new Shortage(timers, speech);
-        this.answers = new Answers(ports, effects::emit, shortage, this::pump);
-        this.sender = new Sender(ports, effects::emit, speech, answers, () -> now);
-        this.callingSide = new CallingSide(config, ports, effects::emit, timers, speech, answers, sender);
+        this.answers = new Answers(context, shortage, this::pump);
+        this.sender = new Sender(context, speech, answers, () -> now);
+        this.callingSide = new CallingSide(context, speech, answers, sender);
     }
 
     /** Calls that are not completed. */

@@ -93,6 +93,58 @@ public record MessageFrame(
 
     static final ByteBuffer NO_PAYLOAD = ByteBuffer.allocate(0).asReadOnlyBuffer();
 
+    /** The frame of a message or a reply, which also acknowledges what its conversation has received. */
+    static MessageFrame of(Conversation conversation, Item item) {
+        return new MessageFrame(
+                item.kind,
+                conversation.caller,
+                conversation.address,
+                conversation.epoch,
+                item.number,
+                item.request,
+                conversation.in.received(),
+                conversation.in.consumed(),
+                item.timeout(),
+                item.failure,
+                item.detail,
+                item.context(),
+                item.payload(),
+                item.error,
+                item.depth(),
+                item.behind,
+                item.messages,
+                item.pooled());
+    }
+
+    /** A frame without a number and a payload, which also acknowledges what its conversation has received. */
+    static MessageFrame control(Conversation conversation, Kind kind, long request) {
+        return new MessageFrame(
+                kind,
+                conversation.caller,
+                conversation.address,
+                conversation.epoch,
+                0,
+                request,
+                conversation.in.received(),
+                conversation.in.consumed(),
+                0,
+                null,
+                "",
+                Map.of(),
+                NO_PAYLOAD);
+    }
+
+    /** Acknowledges this reply, whose conversation does not exist any more. */
+    MessageFrame acknowledgement() {
+        return new MessageFrame(
+                Kind.ACK, true, address, epoch, 0, 0, number, number, 0, null, "", Map.of(), NO_PAYLOAD);
+    }
+
+    /** Refuses the conversation of this frame. */
+    MessageFrame refusal(MessagingFailure reason, String text) {
+        return new MessageFrame(Kind.REFUSED, false, address, epoch, 0, 0, 0, 0, 0, reason, text, Map.of(), NO_PAYLOAD);
+    }
+
     /** An equal frame that may be kept without holding a buffer. */
     public MessageFrame onHeap() {
         if (pooled == null) {

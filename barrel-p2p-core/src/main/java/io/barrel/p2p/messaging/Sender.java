@@ -1,20 +1,19 @@
 package io.barrel.p2p.messaging;
 
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** Sends what waits in conversations, as far as the other nodes and the lanes take it. */
 final class Sender {
 
     private final ExchangePorts ports;
-    private final Consumer<ExchangeOutput> outputs;
+    private final ExchangeContext context;
     private final Speech speech;
     private final Answers answers;
     private final LongSupplier clock;
 
-    Sender(ExchangePorts ports, Consumer<ExchangeOutput> outputs, Speech speech, Answers answers, LongSupplier clock) {
-        this.ports = ports;
-        this.outputs = outputs;
+    Sender(ExchangeContext context, Speech speech, Answers answers, LongSupplier clock) {
+        this.ports = context.ports();
+        this.context = context;
         this.speech = speech;
         this.answers = answers;
         this.clock = clock;
@@ -85,7 +84,7 @@ final class Sender {
     void connect(Correspondent correspondent) {
         if (!correspondent.connecting) {
             correspondent.connecting = true;
-            outputs.accept(new ExchangeOutput.LinkNeeded(correspondent.node));
+            context.emit(new ExchangeOutput.LinkNeeded(correspondent.node));
         }
     }
 }

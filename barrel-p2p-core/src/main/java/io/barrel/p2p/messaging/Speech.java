@@ -5,7 +5,6 @@ import io.barrel.p2p.messaging.MessageFrame.Kind;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -25,34 +24,14 @@ final class Speech {
     private final Set<Conversation> longUntold = new LinkedHashSet<>();
     private final Set<Conversation> awaited = new LinkedHashSet<>();
 
-    Speech(Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects, Timers timers, Predicate<NodeId> linked) {
-        this.effects = effects;
-        this.timers = timers;
+    Speech(ExchangeContext context, Predicate<NodeId> linked) {
+        this.effects = context.effects();
+        this.timers = context.timers();
         this.linked = linked;
     }
 
     void say(Conversation in, Item item) {
-        send(
-                in,
-                new MessageFrame(
-                        item.kind,
-                        in.caller,
-                        in.address,
-                        in.epoch,
-                        item.number,
-                        item.request,
-                        in.in.received(),
-                        in.in.consumed(),
-                        item.timeout(),
-                        item.failure,
-                        item.detail,
-                        item.context(),
-                        item.payload(),
-                        item.error,
-                        item.depth(),
-                        item.behind,
-                        item.messages,
-                        item.pooled()));
+        send(in, MessageFrame.of(in, item));
     }
 
     /** Sends a message again that the other side may not have. */
@@ -66,34 +45,15 @@ final class Speech {
 
     /** Asks the other side for the messages after the last one received, which were dropped. */
     void askAgain(Conversation in) {
-        say(in, Kind.AGAIN, 0);
+        send(in, MessageFrame.control(in, Kind.AGAIN, 0));
     }
 
     void acknowledge(Conversation in) {
-        say(in, Kind.ACK, 0);
+        send(in, MessageFrame.control(in, Kind.ACK, 0));
     }
 
     void cancel(Conversation in, long request) {
-        say(in, Kind.CANCEL, request);
-    }
-
-    private void say(Conversation in, Kind kind, long request) {
-        send(
-                in,
-                new MessageFrame(
-                        kind,
-                        in.caller,
-                        in.address,
-                        in.epoch,
-                        0,
-                        request,
-                        in.in.received(),
-                        in.in.consumed(),
-                        0,
-                        null,
-                        "",
-                        Map.of(),
-                        MessageFrame.NO_PAYLOAD));
+        send(in, MessageFrame.control(in, Kind.CANCEL, request));
     }
 
     private void send(Conversation in, MessageFrame frame) {
@@ -106,44 +66,12 @@ final class Speech {
 
     /** Acknowledges a reply that nobody waits for any more, so that the other node does not keep it. */
     void discard(NodeId peer, int lane, MessageFrame reply) {
-        effects.send(
-                peer,
-                lane,
-                new MessageFrame(
-                        Kind.ACK,
-                        true,
-                        reply.address(),
-                        reply.epoch(),
-                        0,
-                        0,
-                        reply.number(),
-                        reply.number(),
-                        0,
-                        null,
-                        "",
-                        Map.of(),
-                        MessageFrame.NO_PAYLOAD));
+        effects.send(peer, lane, reply.acknowledgement());
     }
 
     /** Tells the other node that this conversation does not exist and that its messages are not accepted. */
     void refuse(NodeId peer, int lane, MessageFrame frame, MessagingFailure failure, String detail) {
-        effects.send(
-                peer,
-                lane,
-                new MessageFrame(
-                        Kind.REFUSED,
-                        false,
-                        frame.address(),
-                        frame.epoch(),
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        failure,
-                        detail,
-                        Map.of(),
-                        MessageFrame.NO_PAYLOAD));
+        effects.send(peer, lane, frame.refusal(failure, detail));
     }
 
     /** Something was received that may not have been acknowledged. */
