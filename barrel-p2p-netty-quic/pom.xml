@@ -167,6 +167,10 @@
             </plugin>
             <plugin>
                 <artifactId>maven-javadoc-plugin</artifactId>
+                <!-- Its only package is no API, but a published module needs a Javadoc jar. -->
+                <configuration>
+                    <excludePackageNames>*.proto</excludePackageNames>
+                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.cyclonedx</groupId>
