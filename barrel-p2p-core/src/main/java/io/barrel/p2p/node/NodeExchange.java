@@ -1,10 +1,7 @@
 package io.barrel.p2p.node;
 
-import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.machine.ProtocolInput;
 import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.machine.ProtocolOutput;
-import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.messaging.Call;
 import io.barrel.p2p.messaging.Exchange;
@@ -30,8 +27,6 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,14 +36,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class NodeExchange {
 
+    private final MachineContext context;
     private final NodeId self;
     private final int mostCasts;
-    private final NodePorts ports;
     private final NodeTime time;
     private final Roster roster;
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
-    private final Consumer<Runnable> steps;
-    private final LongSupplier clock;
     private final Exchange exchange;
     private final Relays relays;
     private final RelayedCasts casts;
@@ -58,33 +50,25 @@ final class NodeExchange {
      * An exchange without messages.
      *
      * @param neighbors the active view
-     * @param steps takes what must be done next
-     * @param clock the time of the current input
      */
     NodeExchange(
-            NodeSettings settings,
-            NodePorts ports,
-            NodeTime time,
-            Roster roster,
-            Supplier<? extends Collection<NodeId>> neighbors,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
-            Consumer<Runnable> steps,
-            LongSupplier clock) {
-        this.self = settings.self().node();
-        this.mostCasts = settings.relay().castMaxInFlight();
-        this.ports = ports;
+            MachineContext context, NodeTime time, Roster roster, Supplier<? extends Collection<NodeId>> neighbors) {
+        this.context = context;
+        this.self = context.settings.self().node();
+        this.mostCasts = context.settings.relay().castMaxInFlight();
         this.time = time;
         this.roster = roster;
-        this.effects = effects;
-        this.steps = steps;
-        this.clock = clock;
         this.casts = new RelayedCasts(mostCasts);
         this.exchange = new Exchange(
-                settings.messaging(),
+                context.settings.messaging(),
                 new OfExchange(),
-                new ExchangeEffects(self, effects, casts, this::connect, this::enqueue));
+                new ExchangeEffects(self, context.effects, casts, this::connect, this::enqueue));
         this.relays = new Relays(
-                self, settings.relay(), new OfRelays(neighbors), ports.random(), effects.nested(this::carryOut));
+                self,
+                context.settings.relay(),
+                new OfRelays(neighbors),
+                context.ports.random(),
+                context.effects.nested(this::carryOut));
     }
 
     /** Whether an input concerns only messages, so that the other protocols need not handle it. */
@@ -119,13 +103,13 @@ final class NodeExchange {
         if (!begun) {
             // This node can send messages to itself.
             begun = true;
-            exchange.handle(new ExchangeInput.Linked(self, time.incarnation()), clock.getAsLong());
+            exchange.handle(new ExchangeInput.Linked(self, time.incarnation()), context.now);
         }
         boolean refused = input instanceof ExchangeInput.Submit submit && !admit(submit.call());
         if (refused) {
             return;
         }
-        exchange.handle(input, clock.getAsLong());
+        exchange.handle(input, context.now);
         if (input instanceof ExchangeInput.Cancel cancel) {
             casts.ended(cancel.call());
         }
@@ -136,8 +120,8 @@ final class NodeExchange {
         if (call.wantsReply() || call.messages() > 1 || !relays.isRelayed(call.to()) || casts.begin(call)) {
             return true;
         }
-        effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.CAST));
-        effects.emit(new ExchangeOutput.CallFailed(
+        context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.CAST));
+        context.effects.emit(new ExchangeOutput.CallFailed(
                 call,
                 MessagingFailure.OVERLOADED,
                 mostCasts + " messages are already on their way to it over other nodes"));
@@ -147,46 +131,46 @@ final class NodeExchange {
     /** Another node sent a message about routes, or a packet to pass on. */
     void received(NodeId from, RelayMessage message) {
         try {
-            relays.received(from, message, clock.getAsLong());
+            relays.received(from, message, context.now);
         } catch (MalformedInputException e) {
-            effects.emit(new NodeOutput.Violated(from, String.valueOf(e.getMessage())));
+            context.effects.emit(new NodeOutput.Violated(from, String.valueOf(e.getMessage())));
         }
     }
 
     void relay(Route route, ByteBuffer packet) {
-        relays.send(route, packet, clock.getAsLong());
+        relays.send(route, packet, context.now);
     }
 
     /** A node is linked, directly or over others. */
     void linked(NodeId node, long incarnation, @Nullable Route over) {
-        relays.linked(node, over, clock.getAsLong());
+        relays.linked(node, over, context.now);
         handle(new ExchangeInput.Linked(node, incarnation));
     }
 
     /** The link to a node was replaced by another. */
     void replaced(NodeId node, long incarnation, @Nullable Route over) {
-        relays.linked(node, over, clock.getAsLong());
+        relays.linked(node, over, context.now);
         handle(new ExchangeInput.Replaced(node, incarnation));
     }
 
     void unlinked(NodeId node) {
-        relays.unlinked(node, clock.getAsLong());
+        relays.unlinked(node, context.now);
         handle(new ExchangeInput.Unlinked(node));
     }
 
     void connectFailed(NodeId node, boolean refused, String detail) {
-        relays.connectFailed(node, refused, detail, clock.getAsLong());
+        relays.connectFailed(node, refused, detail, context.now);
     }
 
     void fired(RelayTimer timer) {
-        relays.fired(timer, clock.getAsLong());
+        relays.fired(timer, context.now);
     }
 
     private void connect(NodeId node) {
-        if (ports.links().isLinked(node)) {
+        if (context.ports.links().isLinked(node)) {
             return;
         }
-        if (ports.revocations().node(node)) {
+        if (context.ports.revocations().node(node)) {
             notConnected(node, MessagingFailure.UNREACHABLE, "this node has revoked that node");
             return;
         }
@@ -204,7 +188,7 @@ final class NodeExchange {
                             + member.get().since());
             return;
         }
-        relays.connect(new Peer(node, member.get().address()), clock.getAsLong());
+        relays.connect(new Peer(node, member.get().address()), context.now);
     }
 
     private void notConnected(NodeId node, MessagingFailure failure, String detail) {
@@ -218,17 +202,17 @@ final class NodeExchange {
                     MessagingFailure.UNREACHABLE,
                     "the node cannot be reached: " + unreachable.detail());
         } else if (output instanceof RelayOutput.RequestDropped) {
-            effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.ROUTE_REQUEST));
+            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.ROUTE_REQUEST));
         } else if (output instanceof RelayOutput.PacketDropped) {
-            effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.PACKET));
+            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.PACKET));
         } else {
-            effects.emit(output);
+            context.effects.emit(output);
         }
     }
 
     /** Passes an input that results from an effect to the exchange, after that has returned. */
     private void enqueue(ExchangeInput input) {
-        steps.accept(() -> exchange.handle(input, clock.getAsLong()));
+        context.steps.add(() -> exchange.handle(input, context.now));
     }
 
     private Optional<Member> present(NodeId node) {
@@ -239,17 +223,17 @@ final class NodeExchange {
 
         @Override
         public int lanes() {
-            return ports.links().lanes();
+            return context.ports.links().lanes();
         }
 
         @Override
         public boolean hasRoom(NodeId peer, int lane) {
-            return peer.equals(self) || ports.links().hasRoom(peer, lane);
+            return peer.equals(self) || context.ports.links().hasRoom(peer, lane);
         }
 
         @Override
         public boolean isCapable(NodeId peer) {
-            return ports.links().isCapable(peer, Exchange.CAPABILITY);
+            return context.ports.links().isCapable(peer, Exchange.CAPABILITY);
         }
 
         /** Messages that go over others are limited one by one. */
@@ -265,12 +249,12 @@ final class NodeExchange {
 
         @Override
         public boolean handles(String address) {
-            return ports.handles().test(address);
+            return context.ports.handles().test(address);
         }
 
         @Override
         public Memory memory() {
-            return ports.memory();
+            return context.ports.memory();
         }
     }
 
@@ -284,7 +268,7 @@ final class NodeExchange {
 
         @Override
         public boolean isLinked(NodeId node) {
-            return ports.links().isDirect(node);
+            return context.ports.links().isDirect(node);
         }
 
         @Override
@@ -294,12 +278,12 @@ final class NodeExchange {
 
         @Override
         public int lanes() {
-            return ports.links().lanes();
+            return context.ports.links().lanes();
         }
 
         @Override
         public boolean hasRoom(NodeId node, int lane) {
-            return ports.links().hasRoom(node, lane);
+            return context.ports.links().hasRoom(node, lane);
         }
 
         @Override

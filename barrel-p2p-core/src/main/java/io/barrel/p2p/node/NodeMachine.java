@@ -63,8 +63,8 @@ public final class NodeMachine {
     private final NodeRoster roster;
     private final ReplicatedParts parts;
     private final NodeExchange exchange;
-    private final Steps steps = new Steps();
-    private long now;
+    private final MachineContext context;
+    private final Steps steps;
     private long handled;
     private final Farewell farewell;
     private final HandOver handOver;
@@ -82,37 +82,25 @@ public final class NodeMachine {
             NodeSettings settings, NodePorts ports, Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
         this.self = settings.self().node();
         this.effects = effects;
-        this.overlay = new NodeOverlay(settings, ports, effects, steps::add, () -> now, this::onEvent);
-        this.gossip =
-                new NodeGossip(settings, ports, overlay.membership(), effects, steps::add, () -> now, this::onNews);
+        this.context = new MachineContext(settings, ports, effects);
+        this.steps = context.steps;
+        this.overlay = new NodeOverlay(context, this::onEvent);
+        this.gossip = new NodeGossip(context, overlay.membership(), this::onNews);
         this.time = new NodeTime(settings, ports, effects::emit);
-        this.roster =
-                new NodeRoster(settings, ports, time, effects, gossip::publish, steps::add, () -> now, this::carryOut);
+        this.roster = new NodeRoster(context, time, gossip::publish, this::carryOut);
         this.farewell = new Farewell(gossip.tree(), roster.roster(), ports.random(), effects);
         this.parts = new ReplicatedParts(
-                settings,
-                ports,
+                context,
                 time,
                 roster.roster(),
-                effects,
                 gossip::publish,
-                steps::add,
-                () -> now,
                 this::carryOut,
                 () -> overlay.membership().activeCount() > 0,
                 this::handedOver);
         this.handOver = new HandOver(self, parts, ports.links(), effects);
-        this.presence = new Presence(overlay, gossip, roster, parts, farewell, handOver, steps, () -> now);
-        this.exchange = new NodeExchange(
-                settings,
-                ports,
-                time,
-                roster.roster().view(),
-                overlay.membership()::engaged,
-                effects,
-                steps::add,
-                () -> now);
-        this.links = new LinkChanges(overlay, gossip, roster, parts, exchange, steps, () -> now);
+        this.presence = new Presence(context, overlay, gossip, roster, parts, farewell, handOver);
+        this.exchange = new NodeExchange(context, time, roster.roster().view(), overlay.membership()::engaged);
+        this.links = new LinkChanges(context, overlay, gossip, roster, parts, exchange);
     }
 
     /** The overlay; not to be changed. */
@@ -173,7 +161,7 @@ public final class NodeMachine {
      * @throws RuntimeException the first failure of a machine: a defect
      */
     public void handle(ProtocolInput input, long when) {
-        now = when;
+        context.now = when;
         RuntimeException failure = null;
         if (NodeExchange.concerns(input)) {
             // Not a step of its own, for speed: there are many of these inputs, and no other step waits.
@@ -191,18 +179,18 @@ public final class NodeMachine {
     }
 
     private void look() {
-        NodeTime.Change change = time.look(now);
+        NodeTime.Change change = time.look(context.now);
         if (change == NodeTime.Change.SET_BACK) {
             // The parts first, so that a node that learns of the new incarnation from this one finds its services
             // already.
-            parts.tell(new PartInput.Reincarnated(time.incarnation(), true), now);
+            parts.tell(new PartInput.Reincarnated(time.incarnation(), true), context.now);
             roster.tell(new RosterInput.SetBack(time.incarnation()));
         }
         if (change != NodeTime.Change.NONE) {
             // Which entries are from the future has changed, on this node or on others.
             ReplicaTimer spread = new ReplicaTimer.Spread();
             roster.tell(new RosterInput.TimerFired(new RosterTimer.OfReplica(spread)));
-            parts.tell(new ReplicaInput.TimerFired(spread), now);
+            parts.tell(new ReplicaInput.TimerFired(spread), context.now);
             // Contacts that refused this node because of its clock may accept it now.
             steps.add(presence::seek);
         }
@@ -220,41 +208,41 @@ public final class NodeMachine {
         } else if (input instanceof NodeInput.Publish publish) {
             gossip.handle(new GossipInput.Publish(publish.topic(), publish.payload(), publish.context()));
         } else if (input instanceof NodeInput.Linked linked) {
-            farewell.onLinked(linked.peer().node(), linked.over(), now);
+            farewell.onLinked(linked.peer().node(), linked.over(), context.now);
             links.linked(linked);
-            handOver.linked(linked.peer().node(), now);
+            handOver.linked(linked.peer().node(), context.now);
         } else if (input instanceof NodeInput.Relinked relinked) {
-            farewell.onLinked(relinked.peer(), relinked.over(), now);
+            farewell.onLinked(relinked.peer(), relinked.over(), context.now);
             links.relinked(relinked);
         } else if (input instanceof NodeInput.Unlinked unlinked) {
-            farewell.onLost(unlinked.peer(), now);
+            farewell.onLost(unlinked.peer(), context.now);
             links.unlinked(unlinked);
-            handOver.unlinked(unlinked.peer(), unlinked.loss() == MembershipInput.Loss.PEER_STOPPED, now);
+            handOver.unlinked(unlinked.peer(), unlinked.loss() == MembershipInput.Loss.PEER_STOPPED, context.now);
         } else if (input instanceof NodeInput.ConnectFailed failed) {
-            farewell.onLost(failed.peer(), now);
+            farewell.onLost(failed.peer(), context.now);
             links.connectFailed(failed);
-            handOver.connectFailed(failed.peer(), now);
+            handOver.connectFailed(failed.peer(), context.now);
         } else if (input instanceof NodeInput.Relay relay) {
             exchange.relay(relay.route(), relay.packet());
         } else if (input instanceof NodeInput.Moved moved) {
             overlay.handle(new MembershipInput.Moved(moved.address()));
             roster.tell(new RosterInput.Moved(moved.address()));
         } else if (input instanceof NodeInput.Told told) {
-            parts.tell(told.commands(), now);
+            parts.tell(told.commands(), context.now);
         } else if (input instanceof NodeInput.Restored restored) {
-            parts.restored(restored, now);
+            parts.restored(restored, context.now);
         } else if (input instanceof NodeInput.KeepAll) {
-            parts.tell(new ReplicaInput.KeepAll(), now);
+            parts.tell(new ReplicaInput.KeepAll(), context.now);
         } else if (input instanceof NodeInput.ContactsTried tried) {
-            parts.contactsTried(tried, now);
+            parts.contactsTried(tried, context.now);
         } else if (input instanceof NodeInput.OfSync of) {
-            parts.sync(of, now);
+            parts.sync(of, context.now);
         } else if (input instanceof NodeInput.HandOver begin) {
-            handOver.begin(begin.timeoutMillis(), now);
+            handOver.begin(begin.timeoutMillis(), context.now);
         } else if (input instanceof NodeInput.ContactFound found) {
-            handOver.found(found.contact(), now);
+            handOver.found(found.contact(), context.now);
         } else if (input instanceof NodeInput.Lifted lifted) {
-            parts.tell(new PartInput.MemberChanged(lifted.node()), now);
+            parts.tell(new PartInput.MemberChanged(lifted.node()), context.now);
         } else if (input instanceof NodeInput.ClockRead read) {
             time.read(read.node(), read.wallMillis(), read.proven());
         } else if (input instanceof NodeInput.Seek) {
@@ -278,15 +266,15 @@ public final class NodeMachine {
         } else if (timer instanceof RosterTimer of) {
             roster.tell(new RosterInput.TimerFired(of));
         } else if (timer instanceof NodeTimer.OfPart of) {
-            parts.fired(of, now);
+            parts.fired(of, context.now);
         } else if (timer instanceof NodeTimer.WakePart of) {
-            parts.woken(of, now);
+            parts.woken(of, context.now);
         } else if (timer instanceof RelayTimer of) {
             exchange.fired(of);
         } else if (timer instanceof NodeTimer.HandOver) {
-            handOver.tick(now);
+            handOver.tick(context.now);
         } else if (timer instanceof NodeTimer.Farewell) {
-            farewell.onTimer(now);
+            farewell.onTimer(context.now);
         } else {
             throw new UnhandledCaseException(timer);
         }
@@ -297,7 +285,7 @@ public final class NodeMachine {
             exchange.handle(new ExchangeInput.Received(from.node(), of));
         } else if (message instanceof MembershipMessage of) {
             if (of instanceof MembershipMessage.Disconnect answer) {
-                farewell.onAnswer(from.node(), answer, now);
+                farewell.onAnswer(from.node(), answer, context.now);
             }
             overlay.handle(new MembershipInput.Received(from, of));
         } else if (message instanceof GossipFrame of) {
@@ -318,8 +306,8 @@ public final class NodeMachine {
         if (frame.replica().equals(NodeRoster.ROSTER)) {
             roster.tell(new RosterInput.Received(from, frame.message()));
         } else {
-            handOver.heard(from, now);
-            parts.received(from, frame, now);
+            handOver.heard(from, context.now);
+            parts.received(from, frame, context.now);
         }
     }
 
@@ -330,7 +318,7 @@ public final class NodeMachine {
                 Optional<RosterBroadcast> news = RosterCodec.decode(broadcast.payload());
                 news.ifPresent(of -> roster.tell(new RosterInput.Delivered(broadcast.origin(), of)));
             } else {
-                parts.delivered(broadcast, now);
+                parts.delivered(broadcast, context.now);
             }
         } catch (MalformedInputException e) {
             effects.emit(new NodeOutput.Refused(
@@ -341,7 +329,7 @@ public final class NodeMachine {
     }
 
     private void handedOver(String part, SyncOutput.HandedOver answer) {
-        handOver.answered(part, answer, now);
+        handOver.answered(part, answer, context.now);
     }
 
     /** A node was revoked. If it is this one, it keeps running, whatever other nodes do. */
@@ -349,7 +337,7 @@ public final class NodeMachine {
         if (!node.equals(self)) {
             MembershipInput refused = new MembershipInput.LinkLost(node, MembershipInput.Loss.REJECTED);
             overlay.tell(refused);
-            parts.tell(new PartInput.MemberChanged(node), now);
+            parts.tell(new PartInput.MemberChanged(node), context.now);
         }
         effects.emit(new NodeOutput.Revoked(node));
     }
@@ -373,11 +361,11 @@ public final class NodeMachine {
         } else if (output instanceof RosterOutput.Forget forget) {
             overlay.tell(new MembershipInput.Forget(forget.node()));
         } else if (output instanceof RosterOutput.KeepTombstones keep) {
-            parts.tell(new PartInput.KeepTombstones(keep.keep()), now);
+            parts.tell(new PartInput.KeepTombstones(keep.keep()), context.now);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             time.adopt(adopt.incarnation());
             effects.emit(adopt);
-            parts.tell(new PartInput.Reincarnated(adopt.incarnation(), false), now);
+            parts.tell(new PartInput.Reincarnated(adopt.incarnation(), false), context.now);
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -400,11 +388,11 @@ public final class NodeMachine {
         effects.emit(new NodeOutput.Emit(event));
         if (event instanceof MemberDown down && down.left()) {
             overlay.tell(new MembershipInput.Left(down.node()));
-            steps.add(() -> farewell.proceed(now));
+            steps.add(() -> farewell.proceed(context.now));
         }
         NodeId member = event.subject();
         if (member != null) {
-            parts.tell(new PartInput.MemberChanged(member), now);
+            parts.tell(new PartInput.MemberChanged(member), context.now);
         }
     }
 }

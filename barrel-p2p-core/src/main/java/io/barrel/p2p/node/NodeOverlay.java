@@ -1,10 +1,6 @@
 package io.barrel.p2p.node;
 
 import io.barrel.p2p.event.P2pEvent;
-import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.machine.ProtocolOutput;
-import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.membership.HyParView;
 import io.barrel.p2p.membership.MembershipInput;
 import io.barrel.p2p.membership.MembershipOutput;
@@ -12,42 +8,29 @@ import io.barrel.p2p.membership.ViewState;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** Connects the overlay with the other protocols of a node. */
 final class NodeOverlay {
 
+    private final MachineContext context;
     private final HyParView membership;
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
-    private final Consumer<Runnable> steps;
-    private final LongSupplier clock;
     private final Consumer<P2pEvent> events;
 
     /**
      * An overlay that is not joined.
      *
-     * @param steps takes what must be done next
-     * @param clock the time of the current input
      * @param events takes events about neighbours
      */
-    NodeOverlay(
-            NodeSettings settings,
-            NodePorts ports,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
-            Consumer<Runnable> steps,
-            LongSupplier clock,
-            Consumer<P2pEvent> events) {
-        this.effects = effects;
-        this.steps = steps;
-        this.clock = clock;
+    NodeOverlay(MachineContext context, Consumer<P2pEvent> events) {
+        this.context = context;
         this.events = events;
         this.membership = new HyParView(
-                settings.self(),
-                settings.membership(),
-                ports.membershipRandom(),
-                ports.proximity(),
-                ports.revocations()::node,
-                effects.nested(this::carryOut));
+                context.settings.self(),
+                context.settings.membership(),
+                context.ports.membershipRandom(),
+                context.ports.proximity(),
+                context.ports.revocations()::node,
+                context.effects.nested(this::carryOut));
     }
 
     HyParView membership() {
@@ -60,19 +43,19 @@ final class NodeOverlay {
     }
 
     void handle(MembershipInput input) {
-        membership.handle(input, clock.getAsLong());
+        membership.handle(input, context.now);
     }
 
     /** Passes an input of another protocol to the overlay, after the current step. */
     void tell(MembershipInput input) {
-        steps.accept(() -> handle(input));
+        context.steps.add(() -> handle(input));
     }
 
     private void carryOut(MembershipOutput output) {
         if (output instanceof MembershipOutput.Emit emit) {
             events.accept(emit.event());
         } else {
-            effects.emit(output);
+            context.effects.emit(output);
         }
     }
 }

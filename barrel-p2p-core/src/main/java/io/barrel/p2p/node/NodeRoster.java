@@ -1,10 +1,6 @@
 package io.barrel.p2p.node;
 
 import io.barrel.p2p.gossip.Gossip;
-import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.machine.ProtocolOutput;
-import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.replica.ReplicaFrame;
 import io.barrel.p2p.roster.RosterCodec;
 import io.barrel.p2p.roster.RosterInput;
@@ -13,7 +9,6 @@ import io.barrel.p2p.roster.RosterReplica;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Connects the roster with the other protocols of a node. It has its own topic and replica, whose messages also carry
@@ -24,12 +19,10 @@ final class NodeRoster {
     /** The name of its topic and its replica. */
     static final String ROSTER = Gossip.RESERVED_PREFIX + "roster";
 
+    private final MachineContext context;
     private final RosterReplica roster;
 
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final BiConsumer<String, ByteBuffer> publish;
-    private final Consumer<Runnable> steps;
-    private final LongSupplier clock;
     private final Consumer<RosterOutput> others;
     private final boolean takesPart;
 
@@ -37,36 +30,28 @@ final class NodeRoster {
      * A roster that is not started.
      *
      * @param publish publishes a broadcast to a topic, after the current call
-     * @param steps takes what must be done next
-     * @param clock the time of the current input
      * @param others takes what the other protocols of the node must know
      */
     NodeRoster(
-            NodeSettings settings,
-            NodePorts ports,
+            MachineContext context,
             NodeTime time,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             BiConsumer<String, ByteBuffer> publish,
-            Consumer<Runnable> steps,
-            LongSupplier clock,
             Consumer<RosterOutput> others) {
-        this.takesPart = settings.withRoster();
-        this.steps = steps;
-        this.clock = clock;
+        this.context = context;
+        this.takesPart = context.settings.withRoster();
 
-        this.effects = effects;
         this.publish = publish;
         this.others = others;
         this.roster = new RosterReplica(
-                settings.rosterSelf(),
-                settings.roster(),
-                settings.replica(),
-                settings.keepAliveMillis(),
-                settings.idleMillis(),
-                ports.links(),
+                context.settings.rosterSelf(),
+                context.settings.roster(),
+                context.settings.replica(),
+                context.settings.keepAliveMillis(),
+                context.settings.idleMillis(),
+                context.ports.links(),
                 time::millis,
-                ports.random(),
-                effects.nested(
+                context.ports.random(),
+                context.effects.nested(
                         (to, message) -> new ReplicaFrame(ROSTER, message, time.wallMillis()),
                         timer -> timer,
                         this::carryOut));
@@ -79,14 +64,14 @@ final class NodeRoster {
     /** Passes an input to the roster. Does nothing if the node does not take part in the roster. */
     void handle(RosterInput input) {
         if (takesPart) {
-            roster.handle(input, clock.getAsLong());
+            roster.handle(input, context.now);
         }
     }
 
     /** Passes an input of another protocol to the roster, after the current step. */
     void tell(RosterInput input) {
         if (takesPart) {
-            steps.accept(() -> handle(input));
+            context.steps.add(() -> handle(input));
         }
     }
 
@@ -94,9 +79,9 @@ final class NodeRoster {
         if (output instanceof RosterOutput.Broadcast broadcast) {
             publish.accept(ROSTER, RosterCodec.encode(broadcast.broadcast()));
         } else if (output instanceof RosterOutput.Probe) {
-            effects.emit(output);
+            context.effects.emit(output);
         } else if (output instanceof RosterOutput.Refused refused) {
-            effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
         }

@@ -8,45 +8,36 @@ import io.barrel.p2p.roster.RosterInput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
-import java.util.function.LongSupplier;
 
 /** Whether a node takes part in its cluster. It joins and leaves with all its protocols. */
 final class Presence {
 
+    private final MachineContext context;
     private final NodeOverlay overlay;
     private final NodeGossip gossip;
     private final NodeRoster roster;
     private final ReplicatedParts parts;
     private final Farewell farewell;
     private final HandOver handOver;
-    private final Steps steps;
-    private final LongSupplier clock;
     private boolean takesPart;
     private List<NodeId> formerNeighbours = List.of();
 
-    /**
-     * Creates it for a node that does not take part yet.
-     *
-     * @param steps takes what must be done next
-     * @param clock the time of the current input
-     */
+    /** Creates it for a node that does not take part yet. */
     Presence(
+            MachineContext context,
             NodeOverlay overlay,
             NodeGossip gossip,
             NodeRoster roster,
             ReplicatedParts parts,
             Farewell farewell,
-            HandOver handOver,
-            Steps steps,
-            LongSupplier clock) {
+            HandOver handOver) {
+        this.context = context;
         this.overlay = overlay;
         this.gossip = gossip;
         this.roster = roster;
         this.parts = parts;
         this.farewell = farewell;
         this.handOver = handOver;
-        this.steps = steps;
-        this.clock = clock;
     }
 
     /** Looks for a contact if the node takes part and has no neighbour. */
@@ -61,7 +52,7 @@ final class Presence {
         boolean leaves = input instanceof MembershipInput.Leave;
         boolean begins = input instanceof MembershipInput.Start || input instanceof MembershipInput.ContactReached;
         if (leaves && takesPart) {
-            steps.runInOrder(leaveSteps());
+            context.steps.runInOrder(leaveSteps());
             return;
         }
         if (leaves) {
@@ -69,10 +60,10 @@ final class Presence {
         }
         if (begins && !takesPart) {
             takesPart = true;
-            farewell.end(clock.getAsLong());
+            farewell.end(context.now);
             gossip.begin();
             roster.tell(new RosterInput.Start());
-            parts.sync(new SyncInput.Started(), clock.getAsLong());
+            parts.sync(new SyncInput.Started(), context.now);
         }
         overlay.handle(input);
     }
@@ -91,9 +82,9 @@ final class Presence {
     private void stopParts() {
         takesPart = false;
         handOver.remember(overlay.neighbours(), roster.roster().view());
-        parts.sync(new SyncInput.Left(), clock.getAsLong());
+        parts.sync(new SyncInput.Left(), context.now);
         gossip.handle(new GossipInput.LastWords());
-        parts.tell(new PartInput.Leaving(), clock.getAsLong());
+        parts.tell(new PartInput.Leaving(), context.now);
     }
 
     private void awaitLastBroadcasts() {
@@ -111,6 +102,6 @@ final class Presence {
 
     /** The other machines have learned by now that the neighbours are gone. */
     private void beginFarewell() {
-        farewell.begin(formerNeighbours, clock.getAsLong());
+        farewell.begin(formerNeighbours, context.now);
     }
 }

@@ -8,9 +8,6 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.leader.LeaderEvents;
 import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.machine.ProtocolOutput;
-import io.barrel.p2p.machine.ProtocolTimer;
 import io.barrel.p2p.map.MapsReplica;
 import io.barrel.p2p.replica.Answer;
 import io.barrel.p2p.replica.BroadcastCoalescer;
@@ -50,7 +47,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,14 +55,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReplicatedParts {
 
+    private final MachineContext context;
     private final Map<String, ReplicatedPart> parts = new LinkedHashMap<>();
-    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
     private final BiConsumer<String, ByteBuffer> publish;
-    private final Consumer<Runnable> steps;
     private final Consumer<PartOutput> others;
     private final NodeId self;
     private final NodeLinks links;
-    private final LongSupplier clock;
     private final List<DurablePart> durable = new ArrayList<>();
     private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
     private final BooleanSupplier hasNeighbours;
@@ -81,31 +75,25 @@ final class ReplicatedParts {
      * Creates the parts of a node. A new part is one more line here.
      *
      * @param publish publishes a broadcast to a topic, after the current call
-     * @param steps takes what must be done next
-     * @param clock the time of the current input
      * @param others takes what the other protocols of the node must know
      * @param hasNeighbours whether the overlay has an active peer
      * @param handedOver takes the result of the hand-over of a part, with its name
      */
     ReplicatedParts(
-            NodeSettings settings,
-            NodePorts ports,
+            MachineContext context,
             NodeTime time,
             RosterReplica roster,
-            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects,
             BiConsumer<String, ByteBuffer> publish,
-            Consumer<Runnable> steps,
-            LongSupplier clock,
             Consumer<PartOutput> others,
             BooleanSupplier hasNeighbours,
             BiConsumer<String, SyncOutput.HandedOver> handedOver) {
+        this.context = context;
+        NodeSettings settings = context.settings;
+        NodePorts ports = context.ports;
         this.handedOver = handedOver;
-        this.effects = effects;
         this.publish = publish;
-        this.steps = steps;
         this.others = others;
         this.links = ports.links();
-        this.clock = clock;
         this.self = settings.self().node();
         this.hasNeighbours = hasNeighbours;
         this.hasPeers =
@@ -193,7 +181,7 @@ final class ReplicatedParts {
 
     /** The effects of a part: its messages and timers carry its name. */
     private Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> to(String name) {
-        return effects.nested(
+        return context.effects.nested(
                 (to, sent) -> new ReplicaFrame(name, sent.message(), 0, sent.state()),
                 timer -> new NodeTimer.OfPart(name, timer),
                 output -> carryOut(name, output));
@@ -223,7 +211,7 @@ final class ReplicatedParts {
 
     /** Passes an input to all parts. */
     void tell(PartInput input, long now) {
-        parts.values().forEach(part -> steps.accept(() -> part.handle(input, now)));
+        parts.values().forEach(part -> context.steps.add(() -> part.handle(input, now)));
     }
 
     /** A node became a neighbour: parts that it knows are compared with its own. */
@@ -231,7 +219,7 @@ final class ReplicatedParts {
         for (ReplicatedPart part : parts.values()) {
             String capability = part.capability();
             if (capability == null || links.isCapable(node, capability)) {
-                steps.accept(() -> part.handle(new ReplicaInput.NeighborUp(node), now));
+                context.steps.add(() -> part.handle(new ReplicaInput.NeighborUp(node), now));
             }
         }
     }
@@ -239,7 +227,7 @@ final class ReplicatedParts {
     private void tell(String name, PartInput input, long now) {
         ReplicatedPart part = parts.get(name);
         if (part != null) {
-            steps.accept(() -> part.handle(input, now));
+            context.steps.add(() -> part.handle(input, now));
         }
     }
 
@@ -249,9 +237,9 @@ final class ReplicatedParts {
             tell(commands.get(0), now);
             return;
         }
-        steps.accept(() -> written = new LinkedHashMap<>());
+        context.steps.add(() -> written = new LinkedHashMap<>());
         commands.forEach(command -> tell(command, now));
-        steps.accept(this::broadcast);
+        context.steps.add(this::broadcast);
     }
 
     private void broadcast() {
@@ -275,7 +263,7 @@ final class ReplicatedParts {
             answer(command, Answer.STOPPING);
             return;
         }
-        steps.accept(() -> {
+        context.steps.add(() -> {
             unanswered = command;
             try {
                 part.handle(new PartInput.Told(command), now);
@@ -289,7 +277,7 @@ final class ReplicatedParts {
 
     private void answer(Command command, Answer answer) {
         unanswered = null;
-        effects.emit(new PartOutput.Answered(command, answer));
+        context.effects.emit(new PartOutput.Answered(command, answer));
     }
 
     /** A message of a neighbour arrived. Ignored if this node does not have that part. */
@@ -342,27 +330,27 @@ final class ReplicatedParts {
                 publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
             }
         } else if (output instanceof ReplicaOutput.Keep keep) {
-            effects.emit(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+            context.effects.emit(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
         } else if (output instanceof SyncOutput.TryContacts) {
-            effects.emit(output);
+            context.effects.emit(output);
         } else if (output instanceof SyncOutput.HandedOver answer) {
-            steps.accept(() -> handedOver.accept(name, answer));
+            context.steps.add(() -> handedOver.accept(name, answer));
         } else if (output instanceof SyncOutput of) {
-            effects.emit(new NodeOutput.OfSync(name, of));
+            context.effects.emit(new NodeOutput.OfSync(name, of));
         } else if (output instanceof PartOutput.Wake wake) {
-            effects.schedule(new NodeTimer.WakePart(name), wake.delayMillis());
+            context.effects.schedule(new NodeTimer.WakePart(name), wake.delayMillis());
         } else if (output instanceof PartOutput.Notify notify) {
             PartInput notified = new PartInput.Notified(notify.notice());
             parts.keySet().stream()
                     .filter(other -> !other.equals(name))
-                    .forEach(other -> tell(other, notified, clock.getAsLong()));
-            effects.emit(notify);
+                    .forEach(other -> tell(other, notified, context.now));
+            context.effects.emit(notify);
         } else if (output instanceof PartOutput.Order order) {
-            tell(order.command(), clock.getAsLong());
+            tell(order.command(), context.now);
         } else if (output instanceof PartOutput.Answered answered) {
             answer(answered.command(), answered.answer());
         } else if (output instanceof PartOutput.Refused refused) {
-            effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+            context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);
         }
