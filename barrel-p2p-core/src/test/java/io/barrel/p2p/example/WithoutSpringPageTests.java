@@ -9,10 +9,12 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the program of docs/how-to/without-spring.md twice, as the page says. */
+@Tag("long")
 class WithoutSpringPageTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

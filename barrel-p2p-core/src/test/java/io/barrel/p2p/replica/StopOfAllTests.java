@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * All nodes are off for days, and start again one after the other with their disks. What was removed does not come back,
  * and what was written is not lost.
  */
+@Tag("long")
 class StopOfAllTests {
 
     private static final List<String> NAMES = List.of("a", "b", "c", "d");

@@ -11,9 +11,11 @@ import io.barrel.p2p.transport.LinkConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Certificates that are replaced while nodes run, under virtual time. */
+@Tag("long")
 class CertificateRotationTests {
 
     /** Keep-alives seldom enough for a test of a day. */

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Much is sent one way, and half of what the receiver says about it is lost. */
+@Tag("long")
 class LossyReturnTests {
 
     private static final int ADDRESSES = 64;

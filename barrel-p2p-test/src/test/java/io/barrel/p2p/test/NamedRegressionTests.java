@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.DownReason;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  *   <li>mass restart of all nodes at once: {@code OverlayTests.allNodesRestartedAtOnceFormOneOverlayAgain}
  * </ul>
  */
+@Tag("long")
 class NamedRegressionTests {
 
     private static final int SEEDS = 20;

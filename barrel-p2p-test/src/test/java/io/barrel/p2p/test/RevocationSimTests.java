@@ -15,9 +15,11 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Revocation among whole nodes in the simulator: it reaches all that live, those that come later too, and it stays. */
+@Tag("long")
 class RevocationSimTests {
 
     private static final int NODES = 30;

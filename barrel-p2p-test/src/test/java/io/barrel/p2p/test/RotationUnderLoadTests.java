@@ -16,11 +16,13 @@ import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Five nodes that call each other all the time rotate their keys, one after another. */
+@Tag("long")
 class RotationUnderLoadTests {
 
     private static final Logger log = LoggerFactory.getLogger(RotationUnderLoadTests.class);

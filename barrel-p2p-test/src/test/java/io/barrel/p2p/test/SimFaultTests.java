@@ -10,9 +10,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.DownReason;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each fault of the simulated network does to a cluster what the real one does, and the overlay gets over it. */
+@Tag("long")
 class SimFaultTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
 /** Does what docs/how-to/schedules.md says, with the class that it shows. */
+@Tag("long")
 class SchedulesPageTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Runs every command of docs/how-to/strict-cluster.md, in the order of the page, against two nodes. */
+@Tag("long")
 class StrictClusterPageTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

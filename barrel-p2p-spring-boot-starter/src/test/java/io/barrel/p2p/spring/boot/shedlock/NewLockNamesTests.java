@@ -11,11 +11,13 @@ import io.barrel.p2p.test.TestNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A lock for each tenant or order, in virtual time. */
+@Tag("long")
 class NewLockNamesTests {
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random callers on nodes whose clocks differ and that crash, restart and are replaced, judged by the callers' own record.
  * {@code -Dlocks.seeds} plays more seeds.
  */
+@Tag("long")
 class RandomLockTests {
 
     private static final long AT_MOST = 8_000;

@@ -11,12 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /** A task of 10 ms without {@code lockAtLeastFor} that Spring's scheduler calls on each node. */
+@Tag("long")
 class ScheduledLockTests {
 
     @AutoClose
