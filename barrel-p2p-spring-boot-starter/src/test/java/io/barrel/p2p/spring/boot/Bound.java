@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot;
 
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.event.AuthenticationFailed;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

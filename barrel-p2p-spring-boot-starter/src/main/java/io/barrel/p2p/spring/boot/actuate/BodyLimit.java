@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Refuses a request to the {@code p2p} endpoint whose body is larger than any operation needs, before it is in memory. WebFlux has a limit of its
  * own.
  */
-public final class BodyLimit implements Filter {
+final class BodyLimit implements Filter {
 
     /** A map takes values of 64,000 bytes, which JSON may write with six characters for each. */
     static final int MOST = 1 << 20;
@@ -35,7 +35,7 @@ public final class BodyLimit implements Filter {
      *
      * @param endpoint the path of the endpoint, such as {@code /actuator/p2p}; null if it has none
      */
-    public BodyLimit(Supplier<@Nullable String> endpoint) {
+    BodyLimit(Supplier<@Nullable String> endpoint) {
         this.endpoint = endpoint;
     }
 

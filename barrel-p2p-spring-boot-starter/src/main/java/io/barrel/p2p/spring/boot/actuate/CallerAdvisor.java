@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import java.security.Principal;
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.OperationType;
@@ -8,12 +9,12 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 
 /** Records in the audit who calls an operation. A method parameter for the caller would make Spring Boot require a request body. */
-public final class CallerAdvisor implements OperationInvokerAdvisor {
+final class CallerAdvisor implements OperationInvokerAdvisor {
 
     private final OperationAudit audit;
 
     /** Creates an advisor that reports callers to the given audit. */
-    public CallerAdvisor(OperationAudit audit) {
+    CallerAdvisor(OperationAudit audit) {
         this.audit = audit;
     }
 

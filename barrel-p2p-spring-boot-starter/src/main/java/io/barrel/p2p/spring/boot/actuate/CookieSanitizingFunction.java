@@ -8,7 +8,7 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
  * Masks {@code barrel.p2p.cookie} and {@code barrel.p2p.previous-cookies} in the {@code env} and {@code configprops} endpoints, however they are spelled and whatever
  * {@code show-values} says.
  */
-public class CookieSanitizingFunction implements SanitizingFunction {
+class CookieSanitizingFunction implements SanitizingFunction {
 
     @Override
     public SanitizableData apply(SanitizableData data) {

@@ -6,12 +6,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.core.io.InputStreamResource;
 
 /** JSON Lines as the answer of an operation over HTTP. The web server streams them, and closes the stream. */
-public final class Download extends InputStreamResource implements OperationResponseBody {
+final class Download extends InputStreamResource implements OperationResponseBody {
 
     private final long bytes;
 
     /** Creates an answer with that length, by which a client notices if it is cut off. */
-    public Download(InputStream lines, long bytes) {
+    Download(InputStream lines, long bytes) {
         super(lines);
         this.bytes = bytes;
     }

@@ -1,5 +1,8 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperation;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
 import java.lang.annotation.Annotation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,14 +32,14 @@ import org.springframework.boot.actuate.endpoint.jmx.JmxOperationParameter;
  * Adds the {@link EndpointOperations} to the {@code p2p} endpoint over JMX. Spring Boot accepts one extension for each endpoint, with a
  * method for each operation, but here each capability adds its own operations.
  */
-public final class JmxOperations implements BeanPostProcessor {
+final class JmxOperations implements BeanPostProcessor {
 
     private final Supplier<EndpointOperations> operations;
     private final ObjectProvider<OperationFilter<JmxOperation>> filters;
     private final ObjectProvider<OperationInvokerAdvisor> advisors;
 
     /** Creates the JMX operations from those that all filters accept. */
-    public JmxOperations(
+    JmxOperations(
             Supplier<EndpointOperations> operations,
             ObjectProvider<OperationFilter<JmxOperation>> filters,
             ObjectProvider<OperationInvokerAdvisor> advisors) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param quicCodec name and version of the QUIC codec
  * @param startedAt when it was started
  */
-public record NodeDescriptor(
+record NodeDescriptor(
         @Nullable String id,
         String state,
         @Nullable String address,

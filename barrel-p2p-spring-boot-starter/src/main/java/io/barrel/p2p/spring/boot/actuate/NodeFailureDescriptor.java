@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** How health and the endpoint show the error that has stopped a node. */
-public final class NodeFailureDescriptor {
+final class NodeFailureDescriptor {
 
     private NodeFailureDescriptor() {}
 

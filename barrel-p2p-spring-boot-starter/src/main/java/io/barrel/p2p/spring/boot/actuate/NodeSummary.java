@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
 import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -8,7 +9,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 
 /** Summary of the node: the node itself, a line for each capability, and the access that the endpoint allows. Any thread. */
-public final class NodeSummary {
+final class NodeSummary {
 
     private final BarrelP2p node;
     private final EndpointOperations operations;
@@ -19,7 +20,7 @@ public final class NodeSummary {
      *
      * @param access the access that the endpoint allows
      */
-    public NodeSummary(BarrelP2p node, EndpointOperations operations, Access access) {
+    NodeSummary(BarrelP2p node, EndpointOperations operations, Access access) {
         this.node = node;
         this.operations = operations;
         this.access = access;

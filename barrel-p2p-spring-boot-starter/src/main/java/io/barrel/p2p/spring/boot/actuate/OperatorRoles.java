@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.spring.boot.internal.endpoint.FailureDescriptor;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -17,7 +19,7 @@ import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
  * The roles whose users may operate the node over HTTP. Refuses all other users, even if the application's own rules allow them; does not
  * apply to JMX. Any thread.
  */
-public class OperatorRoles implements OperationInvokerAdvisor {
+class OperatorRoles implements OperationInvokerAdvisor {
 
     private final Set<String> roles;
 
@@ -26,7 +28,7 @@ public class OperatorRoles implements OperationInvokerAdvisor {
      *
      * @param roles if empty, everybody who reaches the endpoint may operate the node
      */
-    public OperatorRoles(Set<String> roles) {
+    OperatorRoles(Set<String> roles) {
         this.roles = Set.copyOf(roles);
     }
 

@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.FailureDescriptor;
 import java.util.Map;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.actuate.endpoint.Access;

@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
-import io.barrel.p2p.spring.boot.console.P2pConsole;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ import org.springframework.util.MimeType;
  * one takes JSON and is chosen by the request's content type, the other takes neither body nor content type.
  */
 @EndpointWebExtension(endpoint = P2pEndpoint.class)
-public class P2pEndpointWebExtension {
+class P2pEndpointWebExtension {
 
     private final NodeSummary summary;
     private final EndpointOperations operations;
@@ -32,7 +33,7 @@ public class P2pEndpointWebExtension {
      * Creates an extension for the given operations. The roles decide which access the summary shows to a caller; the console is the page
      * for browsers.
      */
-    public P2pEndpointWebExtension(
+    P2pEndpointWebExtension(
             NodeSummary summary, EndpointOperations operations, OperatorRoles operators, P2pConsole console) {
         this.summary = summary;
         this.operations = operations;

@@ -11,7 +11,7 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 
 /** Lets operations of the {@code p2p} endpoint declare a parameter of type {@link PostedParameters}. */
-public final class PostedParametersAdvisor implements OperationInvokerAdvisor {
+final class PostedParametersAdvisor implements OperationInvokerAdvisor {
 
     @Override
     public OperationInvoker apply(

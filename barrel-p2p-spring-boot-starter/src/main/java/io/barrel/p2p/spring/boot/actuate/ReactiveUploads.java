@@ -16,7 +16,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 /** The filter of {@link Uploads} for WebFlux, where operations run on threads that may block. */
-public final class ReactiveUploads implements WebFilter {
+final class ReactiveUploads implements WebFilter {
 
     /** How many buffers are read ahead. */
     private static final int DEMAND = 4;
@@ -29,7 +29,7 @@ public final class ReactiveUploads implements WebFilter {
      *
      * @param endpoint the path of the endpoint, such as {@code /actuator/p2p}; null if it has none
      */
-    public ReactiveUploads(Supplier<@Nullable String> endpoint, Uploads uploads) {
+    ReactiveUploads(Supplier<@Nullable String> endpoint, Uploads uploads) {
         this.endpoint = endpoint;
         this.uploads = uploads;
     }

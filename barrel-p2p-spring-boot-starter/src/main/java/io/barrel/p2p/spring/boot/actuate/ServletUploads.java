@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 
 /** The filter of {@link Uploads} for servlet containers. It comes before {@link BodyLimit}, which so sees a small body. */
-public final class ServletUploads implements Filter, Ordered {
+final class ServletUploads implements Filter, Ordered {
 
     private final Supplier<@Nullable String> endpoint;
     private final Uploads uploads;
@@ -27,7 +27,7 @@ public final class ServletUploads implements Filter, Ordered {
      *
      * @param endpoint the path of the endpoint, such as {@code /actuator/p2p}; null if it has none
      */
-    public ServletUploads(Supplier<@Nullable String> endpoint, Uploads uploads) {
+    ServletUploads(Supplier<@Nullable String> endpoint, Uploads uploads) {
         this.endpoint = endpoint;
         this.uploads = uploads;
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,7 @@ import org.springframework.core.io.InputStreamSource;
  * JSON Lines unread here, and passes on an object with a key for them. The operation reads them as a stream, after access has been
  * checked as for any other. Any thread.
  */
-public final class Uploads {
+final class Uploads {
 
     /** The parameter that has the key. */
     public static final String PARAMETER = "upload";
@@ -33,7 +34,7 @@ public final class Uploads {
     private final Map<String, InputStreamSource> bodies = new ConcurrentHashMap<>();
 
     /** Creates it without uploads. */
-    public Uploads() {}
+    Uploads() {}
 
     /** Whether a POST is an upload. The endpoint's path is null if it has none. */
     static boolean isOne(@Nullable String endpoint, String path, @Nullable String contentType) {

@@ -1,4 +1,4 @@
-/** The {@code p2p} endpoint over HTTP and JMX, its responses, and the audit events of its operations. */
+/** The {@code p2p} endpoint with its sections and console, the health indicator, and audit events. */
 @NullMarked
 package io.barrel.p2p.spring.boot.actuate;
 

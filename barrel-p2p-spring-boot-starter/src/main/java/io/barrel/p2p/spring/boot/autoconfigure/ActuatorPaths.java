@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.spring.boot.cloud.WebPaths;
+import io.barrel.p2p.spring.boot.internal.cloud.WebPaths;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;

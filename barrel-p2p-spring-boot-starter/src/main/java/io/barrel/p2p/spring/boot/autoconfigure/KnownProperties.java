@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.time.Duration;
@@ -72,8 +73,7 @@ final class KnownProperties {
 
     /** The records that properties are bound to. */
     static List<Class<?>> types() {
-        return autoConfigurations().stream()
-                .flatMap(KnownProperties::withParts)
+        return configurations().stream()
                 .map(type -> type.getAnnotation(EnableConfigurationProperties.class))
                 .filter(Objects::nonNull)
                 .flatMap(enabled -> Arrays.stream(enabled.value()))
@@ -81,23 +81,24 @@ final class KnownProperties {
                 .toList();
     }
 
-    /** The auto-configurations of the starter. */
-    static List<Class<?>> autoConfigurations() {
+    /** The auto-configurations of the starter, their nested classes, and the configurations that they import. */
+    static List<Class<?>> configurations() {
         ClassLoader loader = KnownProperties.class.getClassLoader();
-        return ImportCandidates.load(AutoConfiguration.class, loader).getCandidates().stream()
+        Stream<Class<?>> listed = ImportCandidates.load(AutoConfiguration.class, loader).getCandidates().stream()
                 .filter(name -> name.startsWith(OURS))
-                .<Class<?>>map(name -> ClassUtils.resolveClassName(name, loader))
+                .map(name -> ClassUtils.resolveClassName(name, loader));
+        return Stream.concat(listed, Stream.of(CapabilitiesConfiguration.class))
+                .flatMap(KnownProperties::withNestedAndImported)
                 .toList();
     }
 
-    /** A configuration, its nested ones and those that it imports. */
-    private static Stream<Class<?>> withParts(Class<?> configuration) {
+    private static Stream<Class<?>> withNestedAndImported(Class<?> configuration) {
         Import imported = configuration.getAnnotation(Import.class);
         return Stream.of(
                         Stream.of(configuration),
                         Arrays.stream(configuration.getDeclaredClasses()),
                         Arrays.stream(imported == null ? new Class<?>[0] : imported.value()))
-                .flatMap(parts -> parts);
+                .flatMap(classes -> classes);
     }
 
     private static void add(Class<?> type, String prefix, Map<String, Parameter> all) {

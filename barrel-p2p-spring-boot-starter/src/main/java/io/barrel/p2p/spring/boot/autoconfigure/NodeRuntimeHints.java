@@ -21,7 +21,7 @@ final class NodeRuntimeHints implements RuntimeHintsRegistrar {
         hints.resources()
                 .registerPattern("io/barrel/p2p/engine/version.properties")
                 .registerPattern("META-INF/spring/" + AutoConfiguration.class.getName() + ".imports");
-        KnownProperties.autoConfigurations().forEach(type -> hints.reflection().registerType(type));
+        KnownProperties.configurations().forEach(type -> hints.reflection().registerType(type));
         BindableRuntimeHintsRegistrar.forTypes(KnownProperties.types()).registerHints(hints);
         // Its package differs between JDKs.
         hints.reflection()

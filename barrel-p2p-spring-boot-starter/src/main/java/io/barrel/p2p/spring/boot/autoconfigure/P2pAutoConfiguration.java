@@ -12,9 +12,10 @@ import io.barrel.p2p.security.AdmissionPolicy;
 import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.TrustStore;
 import io.barrel.p2p.service.ServiceRegistry;
-import io.barrel.p2p.spring.boot.health.Readiness;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
-import io.barrel.p2p.spring.boot.security.SecurityConfiguration;
 import java.time.Duration;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -48,19 +49,19 @@ public final class P2pAutoConfiguration {
     /** Static, because it is needed as soon as the first properties are bound. */
     @Bean
     static ConfigurationPropertiesBindHandlerAdvisor p2pWrittenValues(Environment environment) {
-        return parent -> new WrittenValues(parent, environment);
+        return parent -> new PropertyBindHandler(parent, environment);
     }
 
     /** Runs before any other bean is created: a web server or a client may be the first to use Netty. */
     @Bean
     static BeanFactoryPostProcessor p2pNativeDirectory(Environment environment) {
-        return beanFactory -> NettyDirectory.choose(WrittenPath.of(
+        return beanFactory -> NettyDirectory.choose(PathProperty.of(
                 "data-dir",
                 Binder.get(environment)
                         .bind(
                                 P2pProperties.PREFIX + ".data-dir",
                                 Bindable.of(String.class),
-                                new WrittenValues(BindHandler.DEFAULT, environment))
+                                new PropertyBindHandler(BindHandler.DEFAULT, environment))
                         .orElse(P2pProperties.DEFAULT_DATA_DIR)));
     }
 
@@ -79,9 +80,9 @@ public final class P2pAutoConfiguration {
             ObjectProvider<BarrelP2pCustomizer> customizers,
             Environment environment) {
         UnknownProperties.warn(environment);
-        BarrelP2pConfig.Builder builder = NodeConfiguration.of(properties)
+        BarrelP2pConfig.Builder builder = NodeConfigMapper.of(properties)
                 .metadata(OriginalKeys.restore(environment, P2pProperties.PREFIX + ".metadata", properties.metadata()));
-        NodeConfiguration.addContacts(builder, connectionDetails.contactNodes(), properties.listenPort());
+        NodeConfigMapper.addContacts(builder, connectionDetails.contactNodes(), properties.listenPort());
         String application = environment.getProperty("spring.application.name");
         if (StringUtils.hasText(application)) {
             builder.namePrefix(application);
@@ -92,7 +93,7 @@ public final class P2pAutoConfiguration {
         builder.admission(policies.orderedStream().toList());
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         BarrelP2pConfig config = builder.build();
-        WrittenPath.warnOfClassPath(config.dataDir());
+        PathProperty.warnOfClassPath(config.dataDir());
         return config;
     }
 
@@ -162,7 +163,7 @@ public final class P2pAutoConfiguration {
     @ConditionalOnMissingBean(name = "p2pLeaveLifecycle")
     P2pLeaveLifecycle p2pLeaveLifecycle(
             BarrelP2p node,
-            ObjectProvider<WorkUnderWay> work,
+            ObjectProvider<Drainable> work,
             ObjectProvider<ClaimProperties> properties,
             Environment environment) {
         Duration patience =

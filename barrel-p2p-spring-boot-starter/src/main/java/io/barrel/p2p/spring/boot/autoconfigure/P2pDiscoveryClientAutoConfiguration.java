@@ -2,12 +2,13 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.service.ServiceRegistry;
-import io.barrel.p2p.spring.boot.cloud.CloudProperties;
-import io.barrel.p2p.spring.boot.cloud.Heartbeats;
-import io.barrel.p2p.spring.boot.cloud.P2pDiscoveryClient;
-import io.barrel.p2p.spring.boot.cloud.P2pReactiveDiscoveryClient;
-import io.barrel.p2p.spring.boot.cloud.UnreachedInstances;
-import io.barrel.p2p.spring.boot.cloud.WebInstances;
+import io.barrel.p2p.spring.boot.internal.cloud.CloudProperties;
+import io.barrel.p2p.spring.boot.internal.cloud.HeartbeatPublisher;
+import io.barrel.p2p.spring.boot.internal.cloud.P2pDiscoveryClient;
+import io.barrel.p2p.spring.boot.internal.cloud.P2pReactiveDiscoveryClient;
+import io.barrel.p2p.spring.boot.internal.cloud.UnreachableInstances;
+import io.barrel.p2p.spring.boot.internal.cloud.WebInstances;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -43,20 +44,20 @@ public final class P2pDiscoveryClientAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    WebInstances p2pWebInstances(ObjectProvider<ServiceRegistry> registry, UnreachedInstances unreached) {
+    WebInstances p2pWebInstances(ObjectProvider<ServiceRegistry> registry, UnreachableInstances unreached) {
         return new WebInstances(registry::getObject, unreached);
     }
 
     @Bean
     @ConditionalOnMissingBean
-    UnreachedInstances p2pUnreachedInstances(ObjectProvider<Roster> roster) {
-        return new UnreachedInstances(roster::getObject);
+    UnreachableInstances p2pUnreachedInstances(ObjectProvider<Roster> roster) {
+        return new UnreachableInstances(roster::getObject);
     }
 
     @Bean
     @ConditionalOnMissingBean
-    Heartbeats p2pHeartbeats(ApplicationEventPublisher publisher) {
-        return new Heartbeats(publisher);
+    HeartbeatPublisher p2pHeartbeats(ApplicationEventPublisher publisher) {
+        return new HeartbeatPublisher(publisher);
     }
 
     /** The blocking client. */

@@ -1,10 +1,11 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.spring.boot.health.HealthProperties;
-import io.barrel.p2p.spring.boot.health.P2pHealthIndicator;
-import io.barrel.p2p.spring.boot.health.Readiness;
-import io.barrel.p2p.spring.boot.replica.SyncGate;
+import io.barrel.p2p.spring.boot.actuate.HealthProperties;
+import io.barrel.p2p.spring.boot.actuate.P2pHealthIndicator;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
+import io.barrel.p2p.spring.boot.internal.lifecycle.SyncGate;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.concurrent.DelayScheduler;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,7 +38,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
     private static final Logger logger = LoggerFactory.getLogger(P2pLeaveLifecycle.class);
 
     private final BarrelP2p node;
-    private final Supplier<Stream<WorkUnderWay>> work;
+    private final Supplier<Stream<Drainable>> work;
     private final Duration patience;
     private final DelayScheduler timeouts = new DelayScheduler("barrel-p2p-leave");
     private volatile boolean running;
@@ -48,7 +49,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
      * @param work what else ends before
      * @param patience how long all that only this node does may take to end
      */
-    P2pLeaveLifecycle(BarrelP2p node, Supplier<Stream<WorkUnderWay>> work, Duration patience) {
+    P2pLeaveLifecycle(BarrelP2p node, Supplier<Stream<Drainable>> work, Duration patience) {
         this.node = node;
         this.work = work;
         this.patience = patience;
@@ -65,7 +66,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
 
     @Override
     public void start() {
-        work.get().forEach(WorkUnderWay::begin);
+        work.get().forEach(Drainable::begin);
         running = true;
     }
 

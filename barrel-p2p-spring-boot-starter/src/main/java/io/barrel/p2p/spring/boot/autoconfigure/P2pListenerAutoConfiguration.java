@@ -2,11 +2,12 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.spring.boot.internal.messaging.P2pHandlerRegistrar;
+import io.barrel.p2p.spring.boot.internal.messaging.P2pListenerRegistrar;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
-import io.barrel.p2p.spring.boot.listener.P2pListenerRegistrar;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
-import io.barrel.p2p.spring.boot.messaging.P2pHandlerRegistrar;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import org.springframework.beans.factory.ObjectProvider;

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.spring.boot.cloud.OwnInstancesUncached;
-import io.barrel.p2p.spring.boot.cloud.WebInstances;
+import io.barrel.p2p.spring.boot.internal.cloud.BypassingCacheManager;
+import io.barrel.p2p.spring.boot.internal.cloud.WebInstances;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -20,7 +20,7 @@ public final class P2pLoadBalancerAutoConfiguration {
         return new BeanPostProcessor() {
             @Override
             public Object postProcessAfterInitialization(Object bean, String name) {
-                return bean instanceof LoadBalancerCacheManager caches ? new OwnInstancesUncached(caches) : bean;
+                return bean instanceof LoadBalancerCacheManager caches ? new BypassingCacheManager(caches) : bean;
             }
         };
     }

@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.service.ServiceRegistry;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.service.P2pService;
-import io.barrel.p2p.spring.boot.service.P2pServiceRegistrar;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 /** Logs which {@link P2pService} beans are not offered because the application has no {@code JsonMapper}. */
 @AutoConfiguration(after = P2pServiceAutoConfiguration.class)
 @ConditionalOnBean({ServiceRegistry.class, P2pProperties.class})
-@ConditionalOnMissingBean(P2pServiceRegistrar.class)
+@ConditionalOnMissingBean(name = "p2pServiceRegistrar")
 public final class P2pServiceWithoutJsonAutoConfiguration {
 
     private static final Logger logger = LoggerFactory.getLogger(P2pServiceWithoutJsonAutoConfiguration.class);

@@ -3,7 +3,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.roster.Roster;
-import io.barrel.p2p.spring.boot.messaging.MessagingProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;

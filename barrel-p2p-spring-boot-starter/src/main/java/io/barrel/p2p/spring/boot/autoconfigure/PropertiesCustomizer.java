@@ -7,7 +7,7 @@ import org.springframework.core.PriorityOrdered;
  * application, which can override their values.
  */
 @FunctionalInterface
-public interface PropertiesCustomizer extends BarrelP2pCustomizer, PriorityOrdered {
+interface PropertiesCustomizer extends BarrelP2pCustomizer, PriorityOrdered {
 
     @Override
     default int getOrder() {

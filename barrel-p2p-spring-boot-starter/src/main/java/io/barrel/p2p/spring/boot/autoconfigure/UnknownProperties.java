@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.spring.boot.support.EditDistance;
+import io.barrel.p2p.spring.boot.internal.support.EditDistance;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.text.ShownText;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

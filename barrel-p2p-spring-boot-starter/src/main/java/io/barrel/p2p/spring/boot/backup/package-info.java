@@ -1,4 +1,4 @@
-/** Backup, export and import as operations of the endpoint. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.backup;
 

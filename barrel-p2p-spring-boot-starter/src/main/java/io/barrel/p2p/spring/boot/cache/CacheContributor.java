@@ -1,13 +1,13 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.OperationCall;
-import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +12,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Spring's caches. Binding changes or drops some names in {@code caches}, so a cache gets its settings from {@link
- * io.barrel.p2p.spring.boot.support.NamedOptions}.
+ * io.barrel.p2p.spring.boot.internal.support.NamedOptions}.
  *
  * @param enabled Whether evictions from caches reach all nodes. If false, they stay on their node, without a warning.
  * @param caches Settings of single Caffeine caches by name: maximum-size, expire-after-write and expire-after-access. Each overrides that of spring.cache.caffeine.spec.

@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
 import io.barrel.p2p.spring.boot.cache.CacheOptions.Settings;
-import io.barrel.p2p.spring.boot.support.NamedOptions;
+import io.barrel.p2p.spring.boot.internal.support.NamedOptions;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.List;
 import java.util.function.Function;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.spring.boot.messaging.Transactions;
+import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import java.util.function.LongSupplier;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.spring.boot.messaging.Transactions;
+import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

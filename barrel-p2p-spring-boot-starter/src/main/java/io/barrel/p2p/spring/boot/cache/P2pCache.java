@@ -80,7 +80,7 @@ final class P2pCache implements CacheHandle {
 
     private void missed(Object key, long since, @Nullable Thread loader) {
         cache.misses().add(key, since);
-        boolean annotated = state.get() == null && Callers.isAnnotation();
+        boolean annotated = state.get() == null && CallSites.isAnnotation();
         if (!annotated || !state.compareAndSet(null, new AnnotatedMiss(key, since, loader))) {
             state.set(USED);
         }
@@ -145,7 +145,7 @@ final class P2pCache implements CacheHandle {
         Put inCode = putInCode(key, value);
         if (before instanceof AnnotatedMiss miss && miss.isLoadedBy(key)) {
             cache.put(new Put(key, value, Put.Kind.LOAD, miss.since()));
-        } else if (before == null && Callers.isSpringAnnotation()) {
+        } else if (before == null && CallSites.isSpringAnnotation()) {
             cache.put(new Put(key, value, Put.Kind.CHANGE, created));
         } else {
             cache.put(inCode);

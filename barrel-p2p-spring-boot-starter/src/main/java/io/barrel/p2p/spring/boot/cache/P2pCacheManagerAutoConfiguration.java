@@ -25,7 +25,9 @@ import org.springframework.core.type.AnnotationMetadata;
  * Auto-configuration of a {@link P2pCacheManager} in place of the {@link CaffeineCacheManager} that Spring Boot has
  * chosen, with the same settings and under the same name.
  */
-@AutoConfiguration(after = {CacheAutoConfiguration.class, P2pCacheAutoConfiguration.class})
+@AutoConfiguration(
+        after = CacheAutoConfiguration.class,
+        afterName = "io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration")
 @ConditionalOnClass({CacheAutoConfiguration.class, Caffeine.class, CaffeineCacheManager.class})
 @ConditionalOnBean(P2pCaches.class)
 @Import(P2pCacheManagerAutoConfiguration.Replacement.class)

@@ -11,22 +11,22 @@ import org.springframework.cache.Cache.ValueWrapper;
 final class TransactionalCache {
 
     private final SharedCache shared;
-    private final Loads loads;
-    private final Misses misses = new Misses();
+    private final InFlightLoads loads;
+    private final RecentMisses misses = new RecentMisses();
 
     /** How many transactions have pending changes. While there is none, a hit does not look for its transaction. */
     private final AtomicInteger transactions = new AtomicInteger();
 
     TransactionalCache(SharedCache shared) {
         this.shared = shared;
-        this.loads = new Loads(shared);
+        this.loads = new InFlightLoads(shared);
     }
 
     SharedCache shared() {
         return shared;
     }
 
-    Misses misses() {
+    RecentMisses misses() {
         return misses;
     }
 
@@ -111,7 +111,7 @@ final class TransactionalCache {
         return value;
     }
 
-    /** As {@link Loads#loadAsync}. */
+    /** As {@link InFlightLoads#loadAsync}. */
     CompletableFuture<@Nullable ValueWrapper> getAsync(
             Object key, Supplier<CompletableFuture<@Nullable ValueWrapper>> loader) {
         ValueWrapper present = getIfPresent(key);

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.diagnostics;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.diagnostics.FailureAnalysis;

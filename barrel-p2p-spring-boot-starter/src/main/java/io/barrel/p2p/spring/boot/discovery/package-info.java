@@ -1,4 +1,4 @@
-/** Discovery: where the node of an application looks for others. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.discovery;
 

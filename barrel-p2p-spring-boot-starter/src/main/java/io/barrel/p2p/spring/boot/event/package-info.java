@@ -1,4 +1,4 @@
-/** The last events of the node, for the endpoint. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.event;
 

@@ -1,4 +1,4 @@
-/** Broadcasts in an application, except for {@link io.barrel.p2p.spring.boot.listener.P2pListener} methods. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.gossip;
 

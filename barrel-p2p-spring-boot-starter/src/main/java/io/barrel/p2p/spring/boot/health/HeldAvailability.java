@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.health;
 
+import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.health;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.NodeFailure;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -15,7 +15,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 /** Auto-configuration of an {@link ApplicationAvailability} that stays unready while the contacts of a new node refuse it, and is broken when the node has failed for good. */
-@AutoConfiguration(after = P2pAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
+@AutoConfiguration(
+        afterName = "io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration",
+        before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnBean(Readiness.class)
 public final class P2pAvailabilityAutoConfiguration {
 

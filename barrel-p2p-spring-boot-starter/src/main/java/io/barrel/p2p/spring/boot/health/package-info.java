@@ -1,4 +1,4 @@
-/** The health of a node, and whether its application accepts traffic. */
+/** Replaces Spring Boot's record of the availability, so that probes see a held readiness and a failed node. */
 @NullMarked
 package io.barrel.p2p.spring.boot.health;
 

@@ -1,8 +1,7 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
 import java.util.List;
 import javax.sql.DataSource;
@@ -28,8 +27,10 @@ import org.springframework.transaction.PlatformTransactionManager;
  * Auto-configuration of a {@link JdbcFence}, for an application that injects it and has one database, or a primary one.
  */
 @AutoConfiguration(
-        after = P2pAutoConfiguration.class,
-        afterName = "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration")
+        afterName = {
+            "io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration",
+            "org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration"
+        })
 @ConditionalOnClass({JdbcOperations.class, PlatformTransactionManager.class})
 @ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
 @ConditionalOnSingleCandidate(DataSource.class)

@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.error.Check;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
@@ -22,7 +22,7 @@ public record ClaimProperties(
     /** The defaults. */
     public static final ClaimProperties DEFAULT = new ClaimProperties(Duration.ofSeconds(20), Duration.ofSeconds(20));
 
-    ClaimConfig config() {
+    public ClaimConfig config() {
         Check.range("claim.stop-timeout", stopTimeout, Duration.ZERO, Duration.ofHours(1));
         return ClaimConfig.builder().arrivalTimeout(arrivalTimeout).build();
     }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.leader;
 
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.Objects;
@@ -17,10 +17,10 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 final class LeaderOnlyInterceptor implements MethodInterceptor {
 
     private final ConfigurableBeanFactory beans;
-    private final Supplier<LeaderWork> work;
+    private final Supplier<LeaderOnlyExecutor> work;
     private final Map<Method, LeaderOnlyMethod> methods = new ConcurrentHashMap<>();
 
-    LeaderOnlyInterceptor(ConfigurableBeanFactory beans, Supplier<LeaderWork> work) {
+    LeaderOnlyInterceptor(ConfigurableBeanFactory beans, Supplier<LeaderOnlyExecutor> work) {
         this.beans = beans;
         this.work = work;
     }

@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.leader.LeaderElection;
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

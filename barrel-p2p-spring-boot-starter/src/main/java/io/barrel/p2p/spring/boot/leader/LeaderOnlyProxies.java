@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.leader;
 
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
-import io.barrel.p2p.spring.boot.method.OwnAnnotations;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.StarterAnnotations;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -31,7 +31,7 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
 
     private final transient ConfigurableBeanFactory beans;
 
-    LeaderOnlyProxies(ConfigurableBeanFactory beans, Supplier<LeaderWork> work, boolean proxyTargetClass) {
+    LeaderOnlyProxies(ConfigurableBeanFactory beans, Supplier<LeaderOnlyExecutor> work, boolean proxyTargetClass) {
         this.beans = beans;
         this.advisor = new DefaultPointcutAdvisor(
                 new AnnotationMatchingPointcut(null, LeaderOnly.class, true), new LeaderOnlyInterceptor(beans, work));
@@ -52,7 +52,7 @@ final class LeaderOnlyProxies extends AbstractBeanFactoryAwareAdvisingPostProces
 
     @Override
     protected boolean isEligible(Class<?> targetClass) {
-        return OwnAnnotations.mayBeOn(targetClass) && super.isEligible(targetClass);
+        return StarterAnnotations.mayBeOn(targetClass) && super.isEligible(targetClass);
     }
 
     private void check(String bean, Class<?> type) {

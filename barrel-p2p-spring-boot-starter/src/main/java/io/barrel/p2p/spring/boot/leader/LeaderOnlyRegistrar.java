@@ -1,10 +1,10 @@
 package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
+import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
-import io.barrel.p2p.spring.boot.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.method.Registration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,12 +20,12 @@ final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
     /** Starts before the node, whose phase is far greater. */
     private static final int PHASE = 0;
 
-    private final Supplier<LeaderWork> work;
+    private final Supplier<LeaderOnlyExecutor> work;
 
     /** The names of the elections, each with one of its methods, for messages. */
     private final Map<String, String> elections = new TreeMap<>();
 
-    LeaderOnlyRegistrar(ConfigurableListableBeanFactory beans, Supplier<LeaderWork> work) {
+    LeaderOnlyRegistrar(ConfigurableListableBeanFactory beans, Supplier<LeaderOnlyExecutor> work) {
         super(beans, LeaderOnly.class, PHASE);
         this.work = work;
     }

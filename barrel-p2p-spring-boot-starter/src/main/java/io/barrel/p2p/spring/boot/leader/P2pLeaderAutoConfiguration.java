@@ -1,54 +1,12 @@
 package io.barrel.p2p.spring.boot.leader;
 
-import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.leader.LeaderElection;
-import io.barrel.p2p.shard.Sharding;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
-import io.barrel.p2p.spring.boot.autoconfigure.PropertiesCustomizer;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.annotation.Bean;
-import org.springframework.core.annotation.Order;
+import io.barrel.p2p.spring.boot.internal.support.MergedAutoConfiguration;
 
-/** Auto-configuration of elections and shards: their options, their beans, and their part of the endpoint. */
-@AutoConfiguration(after = P2pEndpointAutoConfiguration.class)
-@ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
-@EnableConfigurationProperties(ClaimProperties.class)
-public final class P2pLeaderAutoConfiguration {
-
-    @Bean
-    PropertiesCustomizer p2pClaimProperties(ClaimProperties properties) {
-        return builder -> builder.with(properties.config());
-    }
-
-    @Bean(destroyMethod = "")
-    @ConditionalOnMissingBean
-    LeaderElection p2pLeaderElection(BarrelP2p node) {
-        return node.leaders();
-    }
-
-    @Bean(destroyMethod = "")
-    @ConditionalOnMissingBean
-    Sharding p2pSharding(BarrelP2p node) {
-        return node.shards();
-    }
-
-    @Bean
-    @Order(62)
-    @ConditionalOnBean(P2pEndpoint.class)
-    LeaderContributor p2pLeaderContributor(BarrelP2p node, LeaderElection leaders, OperationAudit audit) {
-        return new LeaderContributor(node, leaders, audit);
-    }
-
-    @Bean
-    @Order(64)
-    @ConditionalOnBean(P2pEndpoint.class)
-    ShardContributor p2pShardContributor(Sharding shards) {
-        return new ShardContributor(shards);
-    }
-}
+/**
+ * A former name, for applications that import or exclude it.
+ *
+ * @deprecated merged into {@code P2pCapabilitiesAutoConfiguration}
+ */
+@Deprecated
+@MergedAutoConfiguration
+public final class P2pLeaderAutoConfiguration {}

@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.LeaderElection;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -13,25 +13,26 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /** Auto-configuration of {@link LeaderOnly} methods. */
-@AutoConfiguration(after = P2pLeaderAutoConfiguration.class)
+@AutoConfiguration(afterName = "io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration")
 @ConditionalOnBean({LeaderElection.class, P2pProperties.class})
 public final class P2pLeaderOnlyAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean
-    LeaderWork p2pLeaderWork(
+    LeaderOnlyExecutor p2pLeaderWork(
             ObjectProvider<LeaderElection> leaders,
             ObjectProvider<Candidacy> candidacies,
             ObjectProvider<ClaimProperties> claims) {
         ClaimProperties properties = claims.getIfAvailable(() -> ClaimProperties.DEFAULT);
-        return new LeaderWork(leaders::getObject, candidacies::stream, new ElectionWait(properties.arrivalTimeout()));
+        return new LeaderOnlyExecutor(
+                leaders::getObject, candidacies::stream, new ElectionWait(properties.arrivalTimeout()));
     }
 
     /** Needed in each context, because it processes only beans of its own context. */
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     static LeaderOnlyProxies p2pLeaderOnlyProxies(
-            ConfigurableListableBeanFactory beans, ObjectProvider<LeaderWork> work, Environment environment) {
+            ConfigurableListableBeanFactory beans, ObjectProvider<LeaderOnlyExecutor> work, Environment environment) {
         boolean proxyTargetClass =
                 environment.getProperty("spring.aop.proxy-target-class", Boolean.class, Boolean.TRUE);
         return new LeaderOnlyProxies(beans, work::getObject, proxyTargetClass);
@@ -40,7 +41,7 @@ public final class P2pLeaderOnlyAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     static LeaderOnlyRegistrar p2pLeaderOnlyRegistrar(
-            ConfigurableListableBeanFactory beans, ObjectProvider<LeaderWork> work) {
+            ConfigurableListableBeanFactory beans, ObjectProvider<LeaderOnlyExecutor> work) {
         return new LeaderOnlyRegistrar(beans, work::getObject);
     }
 }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.leader;
 
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.time.Duration;
 import java.time.LocalDateTime;

@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.shard.Sharding;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /** Shows how work is divided among the nodes. */

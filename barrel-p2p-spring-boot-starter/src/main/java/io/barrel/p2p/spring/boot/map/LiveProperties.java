@@ -5,8 +5,8 @@ import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapListener;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
-import io.barrel.p2p.spring.boot.method.ConversionFailures;
-import io.barrel.p2p.spring.boot.replica.StateUser;
+import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
+import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.springframework.util.ClassUtils;
  * {@link org.springframework.boot.context.properties.ConfigurationProperties} beans that use it are bound again, by
  * Spring Cloud if the application has it. When one is removed, they first get back what they had before.
  */
-final class LiveProperties implements MapListener<String, String>, StateUser, DisposableBean {
+final class LiveProperties implements MapListener<String, String>, ReplicatedStateUser, DisposableBean {
 
     static final String MAP = "properties";
 

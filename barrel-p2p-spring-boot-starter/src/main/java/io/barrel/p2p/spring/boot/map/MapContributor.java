@@ -1,19 +1,19 @@
 package io.barrel.p2p.spring.boot.map;
 
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.await;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.absent;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.map.ReplicatedMaps;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.OperationCall;
-import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
-import io.barrel.p2p.spring.boot.method.RawPayload;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.map;
 
 import io.barrel.p2p.map.MapOptions;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * Options of replicated maps. Binding changes or drops some names in {@code maps}, so a map gets its options from
- * {@link io.barrel.p2p.spring.boot.support.NamedOptions}.
+ * {@link io.barrel.p2p.spring.boot.internal.support.NamedOptions}.
  *
  * @param maps Options of single maps by name: max-entries (100000) and time-to-live (none).
  * @param properties Prefixes of properties that the map 'properties' may set on all nodes while they run, such as shop.

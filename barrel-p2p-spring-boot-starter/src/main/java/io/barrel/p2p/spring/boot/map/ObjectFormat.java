@@ -1,12 +1,12 @@
 package io.barrel.p2p.spring.boot.map;
 
 import io.barrel.p2p.map.VerifyingFormat;
-import io.barrel.p2p.spring.boot.messaging.TypedPayloads;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.RawPayload;
+import io.barrel.p2p.spring.boot.internal.method.TypedPayloads;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
-import io.barrel.p2p.spring.boot.method.RawPayload;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;

@@ -1,95 +1,12 @@
 package io.barrel.p2p.spring.boot.map;
 
-import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.map.MapStatus;
-import io.barrel.p2p.map.ReplicatedMaps;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pListenerAutoConfiguration;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
-import io.barrel.p2p.spring.boot.map.MapProperties.Declared;
-import io.barrel.p2p.spring.boot.method.PayloadConverter;
-import io.barrel.p2p.spring.boot.method.PayloadWriter;
-import io.barrel.p2p.spring.boot.replica.StateUser;
-import io.barrel.p2p.spring.boot.support.NamedOptions;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Lazy;
-import org.springframework.core.annotation.Order;
-import org.springframework.core.env.ConfigurableEnvironment;
+import io.barrel.p2p.spring.boot.internal.support.MergedAutoConfiguration;
 
-/** Auto-configuration of replicated maps, and of what the endpoint shows of them. */
-@AutoConfiguration(after = {P2pEndpointAutoConfiguration.class, P2pListenerAutoConfiguration.class})
-@ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
-@EnableConfigurationProperties(MapProperties.class)
-public final class P2pMapAutoConfiguration {
-
-    @Bean(destroyMethod = "")
-    @ConditionalOnMissingBean
-    ReplicatedMaps p2pReplicatedMaps(BarrelP2p node) {
-        return node.maps();
-    }
-
-    @Bean
-    @Lazy
-    @ConditionalOnMissingBean
-    @ConditionalOnBean({PayloadConverter.class, PayloadWriter.class})
-    P2pMaps p2pMaps(
-            ReplicatedMaps maps, PayloadWriter writer, PayloadConverter converter, NamedOptions<Declared> options) {
-        return new P2pMaps(maps, writer, converter, options);
-    }
-
-    @Bean
-    @Lazy(false)
-    NamedOptions<Declared> p2pMapOptions(ConfigurableEnvironment environment, ReplicatedMaps maps) {
-        return new NamedOptions<>(
-                environment,
-                P2pProperties.PREFIX + ".map.maps",
-                Declared.class,
-                "map",
-                () -> maps.maps().stream().map(MapStatus::name).toList());
-    }
-
-    @Bean
-    @Lazy(false)
-    ShownValues p2pShownValues(MapProperties properties) {
-        return new ShownValues(properties.showValues());
-    }
-
-    @Bean
-    @Lazy(false)
-    LiveProperties p2pLiveProperties(
-            ConfigurableApplicationContext context, ReplicatedMaps maps, MapProperties properties) {
-        return new LiveProperties(context, maps, properties.properties(), LiveProperties.CLOUD);
-    }
-
-    /** Static, because it is needed as soon as the first properties are bound. */
-    @Bean
-    static CopyOnWriteBinding p2pCopyOnWriteBinding() {
-        return new CopyOnWriteBinding();
-    }
-
-    @Bean
-    @Lazy(false)
-    StateUser p2pDeclaredMaps(NamedOptions<Declared> options) {
-        return () -> !options.isEmpty();
-    }
-
-    @Bean
-    @Order(68)
-    @ConditionalOnBean({P2pEndpoint.class, P2pMaps.class})
-    MapContributor p2pMapContributor(
-            BarrelP2p node,
-            ReplicatedMaps maps,
-            ObjectProvider<P2pMaps> typed,
-            MapProperties properties,
-            OperationAudit audit) {
-        return new MapContributor(node, maps, typed::getObject, properties, audit);
-    }
-}
+/**
+ * A former name, for applications that import or exclude it.
+ *
+ * @deprecated merged into {@code P2pCapabilitiesAutoConfiguration}
+ */
+@Deprecated
+@MergedAutoConfiguration
+public final class P2pMapAutoConfiguration {}

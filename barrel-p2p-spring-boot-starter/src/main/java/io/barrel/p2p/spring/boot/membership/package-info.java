@@ -1,4 +1,4 @@
-/** The overlay in an application: its section of the endpoint, its operations and its properties. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.membership;
 

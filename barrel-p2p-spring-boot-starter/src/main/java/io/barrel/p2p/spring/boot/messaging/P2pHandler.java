@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.messaging;
 
+import io.barrel.p2p.spring.boot.internal.method.PayloadReflectiveProcessor;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
-import io.barrel.p2p.spring.boot.method.PayloadReflectiveProcessor;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;

@@ -7,10 +7,12 @@ import io.barrel.p2p.messaging.Addresses;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.spring.boot.internal.method.RawPayload;
+import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
+import io.barrel.p2p.spring.boot.internal.method.TypedPayloads;
+import io.barrel.p2p.spring.boot.internal.support.Transactions;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
-import io.barrel.p2p.spring.boot.method.RawPayload;
-import io.barrel.p2p.spring.boot.method.ReadReply;
 import io.barrel.p2p.wire.NodeId;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -175,7 +177,7 @@ public final class P2pTemplate {
                 .filter(member -> member.status().isPresent())
                 .map(Member::node)
                 .toList();
-        return new RequestToAll<T>(
+        return new ScatterGather<T>(
                         address,
                         members,
                         timeout,
@@ -186,7 +188,7 @@ public final class P2pTemplate {
     @SuppressWarnings("unchecked") // a converter returns an instance of the type
     private <T> CompletableFuture<@Nullable T> ask(
             NodeId to, String address, ByteBuffer payload, Type reply, Duration timeout) {
-        return ReadReply.from(
+        return ReplyReader.from(
                 messaging.request(to, address, payload, Map.of(), timeout), bytes -> (T) payloads.read(bytes, reply));
     }
 }

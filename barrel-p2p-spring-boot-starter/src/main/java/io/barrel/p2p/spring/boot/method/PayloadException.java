@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.method;
 
 import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.RemoteErrorException;
+import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.text.Redaction;
 import io.barrel.p2p.text.ShownText;
 import org.jspecify.annotations.Nullable;

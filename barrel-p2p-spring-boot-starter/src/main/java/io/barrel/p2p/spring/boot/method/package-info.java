@@ -1,4 +1,4 @@
-/** Common code of the annotations: finds and checks annotated methods, and converts payloads to their parameters. */
+/** Converts payloads to and from the parameters and results of annotated methods. */
 @NullMarked
 package io.barrel.p2p.spring.boot.method;
 

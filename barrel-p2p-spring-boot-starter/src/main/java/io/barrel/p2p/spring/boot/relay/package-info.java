@@ -1,4 +1,4 @@
-/** Relays: links over other nodes. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.relay;
 

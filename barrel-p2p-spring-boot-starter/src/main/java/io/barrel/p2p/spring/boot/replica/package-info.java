@@ -1,4 +1,4 @@
-/** Properties of anti-entropy. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.replica;
 

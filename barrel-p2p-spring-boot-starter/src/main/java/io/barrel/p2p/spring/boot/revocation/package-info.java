@@ -1,4 +1,4 @@
-/** Revocations at the endpoint, and their audit events. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.revocation;
 

@@ -1,4 +1,4 @@
-/** The roster's properties, and the members of the cluster at the endpoint. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.roster;
 

@@ -3,10 +3,10 @@ package io.barrel.p2p.spring.boot.schedule;
 import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.schedule.Schedules;
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
-import io.barrel.p2p.spring.boot.method.MethodRegistrar;
-import io.barrel.p2p.spring.boot.method.Registration;
-import io.barrel.p2p.spring.boot.replica.StateUser;
+import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
+import io.barrel.p2p.spring.boot.internal.method.Registration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +18,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Declares the jobs of all beans with {@link P2pScheduled} methods. */
-final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> implements StateUser {
+final class P2pScheduledRegistrar extends MethodRegistrar<P2pScheduled> implements ReplicatedStateUser {
 
     /** Starts before the node, whose phase is far greater. */
     private static final int PHASE = 0;

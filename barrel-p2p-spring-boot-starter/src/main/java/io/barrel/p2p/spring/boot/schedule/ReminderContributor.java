@@ -1,17 +1,17 @@
 package io.barrel.p2p.spring.boot.schedule;
 
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.await;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.absent;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminders;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.OperationCall;
-import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.Map;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
@@ -81,7 +81,7 @@ final class ReminderContributor implements EndpointContributor {
                 case "cancel" -> await(reminders.cancel(topic, name)) != Cancelled.NOT_FOUND;
                 case "now" -> await(reminders.comeNow(topic, name));
                 case "interrupt" -> {
-                    JobCalls.await(reminders.interrupt(topic, name));
+                    JobOperations.await(reminders.interrupt(topic, name));
                     yield true;
                 }
                 default ->

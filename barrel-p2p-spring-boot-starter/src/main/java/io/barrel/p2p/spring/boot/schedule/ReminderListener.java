@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import io.barrel.p2p.spring.boot.internal.method.PayloadReflectiveProcessor;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
-import io.barrel.p2p.spring.boot.method.PayloadReflectiveProcessor;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;

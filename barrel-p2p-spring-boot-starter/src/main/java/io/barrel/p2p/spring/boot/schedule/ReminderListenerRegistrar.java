@@ -5,13 +5,13 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.schedule.Reminders;
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
-import io.barrel.p2p.spring.boot.method.BeanMethod;
-import io.barrel.p2p.spring.boot.method.MethodArguments;
-import io.barrel.p2p.spring.boot.method.MethodRegistrar;
+import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
+import io.barrel.p2p.spring.boot.internal.method.MethodArguments;
+import io.barrel.p2p.spring.boot.internal.method.MethodRegistrar;
+import io.barrel.p2p.spring.boot.internal.method.Registration;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
-import io.barrel.p2p.spring.boot.method.Registration;
-import io.barrel.p2p.spring.boot.replica.StateUser;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** Has the {@link ReminderListener} methods of all beans handle their topics. */
-final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> implements StateUser {
+final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> implements ReplicatedStateUser {
 
     /** Starts before the node, whose phase is far greater. */
     private static final int PHASE = 0;

@@ -1,16 +1,16 @@
 package io.barrel.p2p.spring.boot.schedule;
 
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.absent;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Schedules;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.OperationCall;
-import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -50,7 +50,7 @@ final class ScheduleContributor implements EndpointContributor {
         String job = call.entry();
         String change = call.required("change");
         return whileRunning(node, () -> {
-            JobCalls.await(begin(job, change));
+            JobOperations.await(begin(job, change));
             audit.record("P2P_JOB_CHANGED", Map.of("job", job, "change", change));
             return new SchedulesDescriptor.Change(job, change);
         });

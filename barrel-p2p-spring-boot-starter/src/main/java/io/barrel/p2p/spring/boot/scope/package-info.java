@@ -1,4 +1,4 @@
-/** The scope of names, and its part of the endpoint. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.scope;
 

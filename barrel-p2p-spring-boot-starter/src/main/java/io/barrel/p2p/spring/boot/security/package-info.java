@@ -1,4 +1,4 @@
-/** Keys, certificates and trust: their properties, section of the endpoint and audit events. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.security;
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.service;
 
+import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import io.barrel.p2p.spring.boot.method.RawPayload;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

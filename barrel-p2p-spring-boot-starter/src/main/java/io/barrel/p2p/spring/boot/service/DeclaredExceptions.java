@@ -2,11 +2,11 @@ package io.barrel.p2p.spring.boot.service;
 
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.messaging.ToldException;
-import io.barrel.p2p.spring.boot.method.ConversionFailures;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.RawPayload;
+import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
+import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import io.barrel.p2p.spring.boot.method.RawPayload;
-import io.barrel.p2p.spring.boot.method.ReadReply;
 import io.barrel.p2p.text.ShownText;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
@@ -49,7 +49,7 @@ final class DeclaredExceptions {
      * create it.
      */
     Throwable told(Throwable thrown) {
-        Throwable failure = ReadReply.cause(thrown);
+        Throwable failure = ReplyReader.cause(thrown);
         if (declared.stream().noneMatch(type -> type.isInstance(failure))) {
             return thrown;
         }
@@ -104,7 +104,7 @@ final class DeclaredExceptions {
             ExceptionEnvelope envelope = ExceptionEnvelope.read(RawPayload.bytes(remote.payload()));
             for (String name : envelope.types()) {
                 Class<?> type = find(name);
-                Throwable made = type == null ? null : new ExceptionMaker(type, values).make(envelope, remote);
+                Throwable made = type == null ? null : new ExceptionFactory(type, values).make(envelope, remote);
                 if (made != null) {
                     return made;
                 }

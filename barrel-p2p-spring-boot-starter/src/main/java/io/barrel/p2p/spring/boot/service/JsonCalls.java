@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.service;
 
-import io.barrel.p2p.spring.boot.method.ConversionFailures;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import io.barrel.p2p.text.Redaction;
 import java.lang.reflect.Type;

@@ -6,8 +6,8 @@ import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.service.InstanceChoice;
 import io.barrel.p2p.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
+import io.barrel.p2p.spring.boot.internal.method.UniqueBean;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
-import io.barrel.p2p.spring.boot.method.OneBean;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.springframework.util.function.SingletonSupplier;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Clients whose arguments and results are JSON. */
-public final class JsonClients implements P2pClients {
+final class JsonClients implements P2pClients {
 
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
 
@@ -33,7 +33,7 @@ public final class JsonClients implements P2pClients {
      * @param timeout how long clients without their own timeout wait
      * @throws io.barrel.p2p.error.InvalidConfigurationException if the timeout is out of bounds
      */
-    public JsonClients(ServiceRegistry services, Supplier<JsonMapper> mapper, Duration timeout) {
+    JsonClients(ServiceRegistry services, Supplier<JsonMapper> mapper, Duration timeout) {
         Check.range("service.timeout", timeout, MIN_TIMEOUT, Messaging.MAX_TIMEOUT);
         this.services = services;
         this.calls = SingletonSupplier.of(() -> new JsonCalls(mapper.get()));
@@ -73,7 +73,7 @@ public final class JsonClients implements P2pClients {
         }
         ServiceContract contract = ServiceContract.ofClient(owner, type);
         contract.methods().values().forEach(method -> requireStage(owner, method));
-        JsonCalls calls = Objects.requireNonNull(OneBean.neededBy(owner, this.calls));
+        JsonCalls calls = Objects.requireNonNull(UniqueBean.neededBy(owner, this.calls));
         ServiceClient client =
                 new ServiceClient(type.getSimpleName(), service, contract.methods(), calls, request, services::cast);
         return type.cast(Proxy.newProxyInstance(

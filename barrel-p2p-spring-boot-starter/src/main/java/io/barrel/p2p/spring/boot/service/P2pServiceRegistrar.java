@@ -4,16 +4,16 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.service.LocalServices;
 import io.barrel.p2p.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
-import io.barrel.p2p.spring.boot.health.Readiness;
-import io.barrel.p2p.spring.boot.method.AnnotatedMethod;
-import io.barrel.p2p.spring.boot.method.AnnotationText;
-import io.barrel.p2p.spring.boot.method.BeanRegistrar;
-import io.barrel.p2p.spring.boot.method.ConversionFailures;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
+import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
+import io.barrel.p2p.spring.boot.internal.method.AnnotationText;
+import io.barrel.p2p.spring.boot.internal.method.BeanRegistrar;
+import io.barrel.p2p.spring.boot.internal.method.MethodArgument;
+import io.barrel.p2p.spring.boot.internal.method.Registration;
+import io.barrel.p2p.spring.boot.internal.method.ReplyWriter;
+import io.barrel.p2p.spring.boot.internal.method.UniqueBean;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
-import io.barrel.p2p.spring.boot.method.MethodArgument;
-import io.barrel.p2p.spring.boot.method.OneBean;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import io.barrel.p2p.spring.boot.method.Registration;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Offers the {@link P2pService} beans while the application accepts traffic. Until it first does, only its own calls reach them. */
-public final class P2pServiceRegistrar extends BeanRegistrar {
+final class P2pServiceRegistrar extends BeanRegistrar {
 
     private static final String REMEDY =
             "Give @P2pService a name, such as @P2pService(\"pricing\") or @P2pService(\"${app.service}\"), and metadata as"
@@ -40,7 +40,7 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
     private final Supplier<ServiceRegistry> registry;
     private final Supplier<JsonMapper> mapper;
     private final Supplier<Readiness> readiness;
-    private final Map<String, OfferedService> services = new LinkedHashMap<>();
+    private final Map<String, ExportedService> services = new LinkedHashMap<>();
     private final List<Subscription> local = new ArrayList<>();
     private boolean started;
 
@@ -53,7 +53,7 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
      * @param readiness tells whether the application accepts traffic; resolved once all singletons exist
      * @param phase the phase in which to offer services at the earliest, after everything that they need has started
      */
-    public P2pServiceRegistrar(
+    P2pServiceRegistrar(
             ConfigurableListableBeanFactory beans,
             Supplier<ServiceRegistry> registry,
             Supplier<JsonMapper> mapper,
@@ -116,17 +116,17 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
         ServiceContract contract = ServiceContract.ofBean(owner, declared, annotation.type());
         Map<String, String> metadata = new HashMap<>();
         String name = checked(owner, annotation, metadata);
-        JsonCalls calls = new JsonCalls(Objects.requireNonNull(OneBean.neededBy(owner, mapper)));
-        Map<Signature, OfferedService.Method> methods = new HashMap<>();
+        JsonCalls calls = new JsonCalls(Objects.requireNonNull(UniqueBean.neededBy(owner, mapper)));
+        Map<Signature, ExportedService.Method> methods = new HashMap<>();
         contract.methods().forEach((signature, method) -> methods.put(signature, bind(bean, declared, method, calls)));
-        OfferedService service = new OfferedService(
+        ExportedService service = new ExportedService(
                 declared.getSimpleName() + " of bean '" + bean + "'",
                 metadata,
                 contract.text(),
                 methods,
                 calls,
                 annotation.ordered());
-        OfferedService other = services.putIfAbsent(name, service);
+        ExportedService other = services.putIfAbsent(name, service);
         if (other != null) {
             throw new InvalidMethodException(
                     owner + " offers the service '" + name + "', and so does " + other.bean(),
@@ -160,7 +160,7 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
         }
     }
 
-    private OfferedService.Method bind(String bean, Class<?> declared, ServiceMethod method, JsonCalls calls) {
+    private ExportedService.Method bind(String bean, Class<?> declared, ServiceMethod method, JsonCalls calls) {
         AnnotatedMethod called = new AnnotatedMethod(beans, bean, declared, method.method(), P2pService.class);
         List<MethodArgument<JsonCalls.Call>> arguments = new ArrayList<>();
         for (Type type : method.parameters()) {
@@ -175,9 +175,9 @@ public final class P2pServiceRegistrar extends BeanRegistrar {
             });
         }
         Type returned = method.returned().type();
-        return new OfferedService.Method(
+        return new ExportedService.Method(
                 called.bind(arguments),
-                ConversionFailures.redacting(value -> calls.result(value, returned)),
+                ReplyWriter.redacting(value -> calls.result(value, returned)),
                 calls.exceptions(method));
     }
 

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.service;
 
-import io.barrel.p2p.spring.boot.method.ReadReply;
+import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
@@ -67,7 +67,7 @@ final class ServiceClient implements InvocationHandler {
         CompletionStage<ByteBuffer> reply = request.send(payload, called.repeatable());
         Type type = called.returned().type();
         return called.returned().later()
-                ? ReadReply.from(
+                ? ReplyReader.from(
                         reply,
                         result -> calls.result(result, type),
                         failure -> calls.exceptions(called).read(failure))
@@ -98,7 +98,7 @@ final class ServiceClient implements InvocationHandler {
             return calls.result(
                     reply.toCompletableFuture().get(), called.returned().type());
         } catch (ExecutionException e) {
-            throw calls.exceptions(called).read(ReadReply.cause(e));
+            throw calls.exceptions(called).read(ReplyReader.cause(e));
         } catch (InterruptedException e) {
             reply.toCompletableFuture().cancel(true);
             Thread.currentThread().interrupt();

@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.service;
 
-import io.barrel.p2p.spring.boot.method.DeclaredTypes;
+import io.barrel.p2p.spring.boot.internal.method.DeclaredTypes;
+import io.barrel.p2p.spring.boot.internal.method.ReturnType;
+import io.barrel.p2p.spring.boot.internal.method.SuspendFunctions;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
-import io.barrel.p2p.spring.boot.method.Returned;
-import io.barrel.p2p.spring.boot.method.SuspendFunctions;
 import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * @param repeatable whether it may be called twice for one call
  */
 record ServiceMethod(
-        Method method, List<Type> parameters, Returned returned, List<Class<?>> exceptions, boolean repeatable) {
+        Method method, List<Type> parameters, ReturnType returned, List<Class<?>> exceptions, boolean repeatable) {
 
     /**
      * Reads a method of a service.
@@ -52,7 +52,7 @@ record ServiceMethod(
                 .map(parameter -> DeclaredTypes.resolve(parameter, type))
                 .toList();
         for (Type parameter : parameters) {
-            if (Returned.isLater(parameter)
+            if (ReturnType.isLater(parameter)
                     || AutoCloseable.class.isAssignableFrom(
                             ResolvableType.forType(parameter).toClass())) {
                 throw new InvalidMethodException(
@@ -63,8 +63,8 @@ record ServiceMethod(
             }
         }
         Type result = DeclaredTypes.resolve(SuspendFunctions.returnType(method), type);
-        Returned returned =
-                KotlinDetector.isSuspendingFunction(method) ? new Returned(result, true) : Returned.of(result);
+        ReturnType returned =
+                KotlinDetector.isSuspendingFunction(method) ? new ReturnType(result, true) : ReturnType.of(result);
         if (returned.isNeverThere()) {
             throw new InvalidMethodException(
                     owner + " has the method " + method.getName() + ", which returns a "

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.service;
 
-import io.barrel.p2p.spring.boot.method.SuspendFunctions;
+import io.barrel.p2p.spring.boot.internal.method.SuspendFunctions;
 import java.lang.reflect.Method;
 
 /**

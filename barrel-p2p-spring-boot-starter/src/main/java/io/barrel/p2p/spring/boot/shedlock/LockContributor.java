@@ -1,17 +1,17 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.absent;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.await;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.absent;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.lock.Lease.Result;
 import io.barrel.p2p.lock.LockStatus;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
-import io.barrel.p2p.spring.boot.actuate.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

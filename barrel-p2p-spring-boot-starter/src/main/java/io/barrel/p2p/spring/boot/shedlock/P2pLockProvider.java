@@ -72,7 +72,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         String name = configuration.getName();
-        Caller caller = Caller.current();
+        CallStack caller = CallStack.current();
         Lease lease = null;
         try {
             if (open) {
@@ -90,7 +90,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         }
     }
 
-    private void awaitStart(String name, Caller caller) throws InterruptedException, ExecutionException {
+    private void awaitStart(String name, CallStack caller) throws InterruptedException, ExecutionException {
         CompletableFuture<Void> started = InternalApi.locks(node).whenStarted().toCompletableFuture();
         if (started.isDone()) {
             return;
@@ -109,9 +109,9 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         }
     }
 
-    private @Nullable String task(String name, Caller caller) {
+    private @Nullable String task(String name, CallStack caller) {
         String task = caller.scheduledTask();
-        return task == null && caller.isAsync() && scheduledLocks.get().contains(name) ? Caller.ANY_TASK : task;
+        return task == null && caller.isAsync() && scheduledLocks.get().contains(name) ? CallStack.ANY_TASK : task;
     }
 
     /** Null if no more locks are allowed. */

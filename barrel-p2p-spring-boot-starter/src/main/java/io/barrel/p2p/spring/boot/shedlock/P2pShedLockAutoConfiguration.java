@@ -1,11 +1,9 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.spring.boot.actuate.OperationAudit;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -19,7 +17,11 @@ import org.springframework.core.annotation.Order;
 /**
  * Auto-configuration of ShedLock's locks, for an application that has ShedLock and no {@link LockProvider} of its own.
  */
-@AutoConfiguration(after = {P2pAutoConfiguration.class, P2pEndpointAutoConfiguration.class})
+@AutoConfiguration(
+        afterName = {
+            "io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration",
+            "io.barrel.p2p.spring.boot.autoconfigure.P2pEndpointAutoConfiguration"
+        })
 @ConditionalOnClass(LockProvider.class)
 @ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
 public final class P2pShedLockAutoConfiguration {
@@ -33,9 +35,9 @@ public final class P2pShedLockAutoConfiguration {
     /** Also created for a provider that the application has defined as a bean, such as one that it wraps. */
     @Bean
     @ConditionalOnSingleCandidate(P2pLockProvider.class)
-    LockWork p2pLockWork(P2pLockProvider provider, ConfigurableListableBeanFactory beans) {
+    LockDrainer p2pLockWork(P2pLockProvider provider, ConfigurableListableBeanFactory beans) {
         provider.scheduledLocks(() -> ScheduledLocks.of(beans));
-        return new LockWork(provider);
+        return new LockDrainer(provider);
     }
 
     @Bean

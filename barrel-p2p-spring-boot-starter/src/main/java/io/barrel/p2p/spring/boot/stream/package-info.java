@@ -1,4 +1,4 @@
-/** Properties of streams, the bean that opens them, and the open ones at the endpoint. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.stream;
 

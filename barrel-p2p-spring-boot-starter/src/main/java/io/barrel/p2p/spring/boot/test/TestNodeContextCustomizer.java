@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.test;
 
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,7 +61,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         if (beans.getBeanNamesForType(P2pProperties.class, true, false).length == 0) {
             return;
         }
-        WrittenInTest written = new WrittenInTest(environment, output);
+        TestPropertyOverrides written = new TestPropertyOverrides(environment, output);
         Map<String, Object> values = new TreeMap<>();
         Set<String> unused = new TreeSet<>();
         for (String name : APART) {

@@ -1,4 +1,4 @@
-/** Properties of links, and the open links and their paths at the endpoint. */
+/** Only the former name of an auto-configuration. */
 @NullMarked
 package io.barrel.p2p.spring.boot.transport;
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
+import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;

@@ -16,12 +16,9 @@ import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.TrustStore;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.MockNode;
-import io.barrel.p2p.spring.boot.actuate.JmxOperations;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
-import io.barrel.p2p.spring.boot.actuate.P2pEndpointWebExtension;
+import io.barrel.p2p.spring.boot.actuate.P2pHealthIndicator;
 import io.barrel.p2p.spring.boot.actuate.P2pInfoContributor;
-import io.barrel.p2p.spring.boot.health.P2pHealthIndicator;
-import io.barrel.p2p.spring.boot.transport.P2pTransportAutoConfiguration;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.transport.LinkConfig;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -221,7 +218,7 @@ class P2pAutoConfigurationTests {
     @Test
     void relayOfTheApplicationIsPartOfTheConfiguration() {
         ApplicationContextRunner linked =
-                runner.withConfiguration(AutoConfigurations.of(P2pTransportAutoConfiguration.class));
+                runner.withConfiguration(AutoConfigurations.of(P2pCapabilitiesAutoConfiguration.class));
         DatagramRelay relay = (node, address) -> Optional.empty();
 
         linked.run(context ->
@@ -238,13 +235,13 @@ class P2pAutoConfigurationTests {
         runner.withPropertyValues("management.endpoints.web.exposure.include=p2p")
                 .run(context -> assertThat(context)
                         .hasSingleBean(P2pEndpoint.class)
-                        .hasSingleBean(P2pEndpointWebExtension.class)
-                        .doesNotHaveBean(JmxOperations.class));
+                        .hasBean("p2pEndpointWebExtension")
+                        .doesNotHaveBean("p2pJmxOperations"));
         runner.withPropertyValues("spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=p2p")
                 .run(context -> assertThat(context)
                         .hasSingleBean(P2pEndpoint.class)
-                        .doesNotHaveBean(P2pEndpointWebExtension.class)
-                        .hasSingleBean(JmxOperations.class));
+                        .doesNotHaveBean("p2pEndpointWebExtension")
+                        .hasBean("p2pJmxOperations"));
     }
 
     @Test

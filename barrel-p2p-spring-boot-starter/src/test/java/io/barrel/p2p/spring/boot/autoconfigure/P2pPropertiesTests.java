@@ -23,6 +23,7 @@ import io.barrel.p2p.security.TlsConfig;
 import io.barrel.p2p.security.TrustMode;
 import io.barrel.p2p.spring.boot.Bound;
 import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.stream.StreamConfig;
 import io.barrel.p2p.transport.LinkConfig;
 import io.barrel.p2p.transport.PathConfig;

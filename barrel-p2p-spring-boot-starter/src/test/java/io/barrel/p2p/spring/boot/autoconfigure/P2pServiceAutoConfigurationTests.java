@@ -8,7 +8,6 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.service.P2pClients;
 import io.barrel.p2p.spring.boot.service.P2pService;
-import io.barrel.p2p.spring.boot.service.P2pServiceRegistrar;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -99,7 +98,7 @@ class P2pServiceAutoConfigurationTests {
                 .withClassLoader(new FilteredClassLoader(JsonMapper.class))
                 .run(context -> {
                     assertThat(context).hasNotFailed().doesNotHaveBean(P2pClients.class);
-                    assertThat(context).doesNotHaveBean(P2pServiceRegistrar.class);
+                    assertThat(context).doesNotHaveBean("p2pServiceRegistrar");
                     assertThat(mock.services.offered).isEmpty();
                 });
     }

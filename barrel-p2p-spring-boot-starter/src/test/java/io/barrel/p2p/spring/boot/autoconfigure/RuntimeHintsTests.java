@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.QuicRuntime;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.spring.boot.cloud.CloudProperties;
-import io.barrel.p2p.spring.boot.console.P2pConsole;
-import io.barrel.p2p.spring.boot.event.P2pEventAutoConfiguration;
+import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
+import io.barrel.p2p.spring.boot.internal.cloud.CloudProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.listener.P2pListener;
-import io.barrel.p2p.spring.boot.membership.P2pMembershipAutoConfiguration;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
-import io.barrel.p2p.spring.boot.roster.P2pRosterAutoConfiguration;
-import io.barrel.p2p.spring.boot.security.AuthProperties;
 import io.barrel.p2p.spring.boot.service.P2pService;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -103,12 +100,12 @@ class RuntimeHintsTests {
     @ValueSource(
             strings = {
                 "actuate.NodeDescriptor",
-                "actuate.FailureDescriptor",
-                "membership.ViewNames",
-                "membership.OverlayDescriptor$Edge",
-                "roster.MembersDescriptor",
-                "roster.MembersDescriptor$Member",
-                "event.EventsDescriptor$Event"
+                "internal.endpoint.FailureDescriptor",
+                "actuate.ViewNames",
+                "actuate.OverlayDescriptor$Edge",
+                "actuate.MembersDescriptor",
+                "actuate.MembersDescriptor$Member",
+                "actuate.EventsDescriptor$Event"
             })
     void whatTheEndpointAnswersCanBeWrittenAsJson(String name) throws ReflectiveOperationException {
         Class<?> descriptor = Class.forName("io.barrel.p2p.spring.boot." + name);
@@ -134,7 +131,7 @@ class RuntimeHintsTests {
         String version = NodeInfo.class.getPackageName().replace('.', '/') + "/version.properties";
         assertThat(NodeInfo.class.getClassLoader().getResource(version)).isNotNull();
         assertHint(RuntimeHintsPredicates.resource().forResource(version));
-        String console = P2pConsole.class.getPackageName().replace('.', '/');
+        String console = P2pEndpoint.class.getPackageName().replace('.', '/') + "/console";
         assertHint(RuntimeHintsPredicates.resource().forResource(console + "/index.html"));
         assertHint(RuntimeHintsPredicates.resource().forResource(console + "/console.js"));
     }
@@ -170,9 +167,7 @@ class RuntimeHintsTests {
         P2pListenerAutoConfiguration.class,
         P2pServiceAutoConfiguration.class,
         P2pEndpointAutoConfiguration.class,
-        P2pEventAutoConfiguration.class,
-        P2pMembershipAutoConfiguration.class,
-        P2pRosterAutoConfiguration.class,
+        P2pCapabilitiesAutoConfiguration.class,
         JacksonAutoConfiguration.class,
         EndpointAutoConfiguration.class
     })

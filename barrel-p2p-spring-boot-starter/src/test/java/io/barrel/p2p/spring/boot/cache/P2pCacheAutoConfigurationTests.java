@@ -15,6 +15,7 @@ import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.cache.LocalCacheManagers.LocalManager;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -97,7 +98,7 @@ class P2pCacheAutoConfigurationTests {
     private final ApplicationContextRunner plain = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
                     P2pAutoConfiguration.class,
-                    P2pCacheAutoConfiguration.class,
+                    P2pCapabilitiesAutoConfiguration.class,
                     P2pCacheManagerAutoConfiguration.class,
                     CacheAutoConfiguration.class,
                     CacheMetricsAutoConfiguration.class))
@@ -344,7 +345,7 @@ class P2pCacheAutoConfigurationTests {
             new ApplicationContextRunner()
                     .withConfiguration(AutoConfigurations.of(
                             P2pAutoConfiguration.class,
-                            P2pCacheAutoConfiguration.class,
+                            P2pCapabilitiesAutoConfiguration.class,
                             P2pCacheManagerAutoConfiguration.class))
                     .withBean(BarrelP2p.class, () -> mock.node)
                     .withBean("own", CacheManager.class, () -> mock())

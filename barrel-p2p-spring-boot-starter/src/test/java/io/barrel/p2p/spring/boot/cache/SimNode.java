@@ -5,8 +5,8 @@ import static org.mockito.Mockito.doReturn;
 import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.method.PayloadWriter;
 import java.util.List;
 import java.util.Objects;

@@ -8,14 +8,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
-import io.barrel.p2p.spring.boot.discovery.P2pDiscoveryAutoConfiguration;
-import io.barrel.p2p.spring.boot.gossip.P2pGossipAutoConfiguration;
-import io.barrel.p2p.spring.boot.membership.P2pMembershipAutoConfiguration;
-import io.barrel.p2p.spring.boot.messaging.P2pMessagingAutoConfiguration;
-import io.barrel.p2p.spring.boot.relay.P2pRelayAutoConfiguration;
-import io.barrel.p2p.spring.boot.replica.P2pReplicaAutoConfiguration;
-import io.barrel.p2p.spring.boot.roster.P2pRosterAutoConfiguration;
-import io.barrel.p2p.spring.boot.transport.P2pTransportAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,16 +132,6 @@ class StartFailureTests {
         return catchThrowable(() -> application.run(arguments).close());
     }
 
-    @ImportAutoConfiguration({
-        P2pAutoConfiguration.class,
-        P2pDiscoveryAutoConfiguration.class,
-        P2pGossipAutoConfiguration.class,
-        P2pMembershipAutoConfiguration.class,
-        P2pMessagingAutoConfiguration.class,
-        P2pRelayAutoConfiguration.class,
-        P2pReplicaAutoConfiguration.class,
-        P2pRosterAutoConfiguration.class,
-        P2pTransportAutoConfiguration.class
-    })
+    @ImportAutoConfiguration({P2pAutoConfiguration.class, P2pCapabilitiesAutoConfiguration.class})
     static class App {}
 }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.barrel.p2p.spring.boot.Bound;
 import io.barrel.p2p.spring.boot.autoconfigure.NodeAutoConfigurations;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pProperties;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

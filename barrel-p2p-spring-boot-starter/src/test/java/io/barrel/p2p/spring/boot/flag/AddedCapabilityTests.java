@@ -13,8 +13,9 @@ import io.barrel.p2p.flag.Flags;
 import io.barrel.p2p.flag.FlagsClient;
 import io.barrel.p2p.flag.OnePartNode;
 import io.barrel.p2p.spring.boot.MockNode;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
+import io.barrel.p2p.spring.boot.autoconfigure.FlagConfiguration;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -136,9 +137,9 @@ class AddedCapabilityTests {
                 .toString();
     }
 
-    /** The second line stands for one in the list of auto-configurations, and the bean for {@code BarrelP2p.flags()}. */
+    /** The second line stands for the beans in the starter, and the bean here for {@code BarrelP2p.flags()}. */
     @EnableAutoConfiguration
-    @ImportAutoConfiguration(P2pFlagAutoConfiguration.class)
+    @ImportAutoConfiguration(FlagConfiguration.class)
     @Import(Mast.class)
     static class App {
 

@@ -1,22 +1,22 @@
 package io.barrel.p2p.spring.boot.flag;
 
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.await;
-import static io.barrel.p2p.spring.boot.actuate.NodeCalls.whileRunning;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
+import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.flag.Flags;
-import io.barrel.p2p.spring.boot.actuate.EndpointContributor;
-import io.barrel.p2p.spring.boot.actuate.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /** The flags that are up, and how an operator raises and lowers them. */
 @RegisterReflectionForBinding(FlagsDescriptor.class)
-final class FlagContributor implements EndpointContributor {
+public final class FlagContributor implements EndpointContributor {
 
     private final BarrelP2p node;
     private final Flags flags;
 
-    FlagContributor(BarrelP2p node, Flags flags) {
+    public FlagContributor(BarrelP2p node, Flags flags) {
         this.node = node;
         this.flags = flags;
     }

@@ -8,6 +8,7 @@ import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +31,9 @@ class InvalidLeaderOnlyTests {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
-                    P2pAutoConfiguration.class, P2pLeaderAutoConfiguration.class, P2pLeaderOnlyAutoConfiguration.class))
+                    P2pAutoConfiguration.class,
+                    P2pCapabilitiesAutoConfiguration.class,
+                    P2pLeaderOnlyAutoConfiguration.class))
             .withBean(BarrelP2p.class, () -> mock.node)
             .withBean(LeaderElection.class, () -> elections)
             .withUserConfiguration(Scheduling.class)

@@ -15,6 +15,7 @@ import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,9 @@ class LeaderOnlyTests {
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(
-                    P2pAutoConfiguration.class, P2pLeaderAutoConfiguration.class, P2pLeaderOnlyAutoConfiguration.class))
+                    P2pAutoConfiguration.class,
+                    P2pCapabilitiesAutoConfiguration.class,
+                    P2pLeaderOnlyAutoConfiguration.class))
             .withBean(BarrelP2p.class, () -> mock.node)
             .withBean(LeaderElection.class, () -> elections)
             .withBean(PlatformTransactionManager.class, () -> transactions)
@@ -131,7 +134,7 @@ class LeaderOnlyTests {
         runner.withBean(Reports.class).run(context -> {
             elections.lead("rollup");
             Reports reports = context.getBean(Reports.class);
-            LeaderWork work = context.getBean(LeaderWork.class);
+            LeaderOnlyExecutor work = context.getBean(LeaderOnlyExecutor.class);
             CountDownLatch go = new CountDownLatch(1);
             CompletableFuture<Void> running = CompletableFuture.runAsync(() -> reports.run(go));
             await().atMost(PATIENCE).until(() -> !reports.ran().isEmpty());

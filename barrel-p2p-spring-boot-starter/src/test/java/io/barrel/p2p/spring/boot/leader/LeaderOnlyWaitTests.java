@@ -9,6 +9,7 @@ import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.test.InMemoryCluster;
 import io.barrel.p2p.test.TestCluster;
 import jakarta.annotation.PostConstruct;
@@ -54,7 +55,7 @@ class LeaderOnlyWaitTests {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         P2pAutoConfiguration.class,
-                        P2pLeaderAutoConfiguration.class,
+                        P2pCapabilitiesAutoConfiguration.class,
                         P2pLeaderOnlyAutoConfiguration.class))
                 .withBean(BarrelP2p.class, () -> new MockNode().node)
                 .withBean(LeaderElection.class, () -> leaders(node))

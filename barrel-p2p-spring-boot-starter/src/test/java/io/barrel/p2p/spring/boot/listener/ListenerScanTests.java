@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pListenerAutoConfiguration;
-import io.barrel.p2p.spring.boot.map.P2pMapAutoConfiguration;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import java.lang.invoke.MethodHandles;
 import java.util.ArrayList;
@@ -103,7 +103,7 @@ class ListenerScanTests {
                     throw new IllegalArgumentException(hostile);
                 })
                 .withBean(Counts.class)
-                .withConfiguration(AutoConfigurations.of(P2pMapAutoConfiguration.class))
+                .withConfiguration(AutoConfigurations.of(P2pCapabilitiesAutoConfiguration.class))
                 .withPropertyValues("barrel.p2p.map.show-values=true")
                 .run(context -> mock.broadcast("counts", new byte[1]));
 

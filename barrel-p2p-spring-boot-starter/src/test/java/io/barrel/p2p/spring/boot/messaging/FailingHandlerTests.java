@@ -7,8 +7,8 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pListenerAutoConfiguration;
-import io.barrel.p2p.spring.boot.map.P2pMapAutoConfiguration;
 import io.barrel.p2p.spring.boot.method.PayloadConverter;
 import io.barrel.p2p.spring.boot.method.PayloadException;
 import java.nio.ByteBuffer;
@@ -61,7 +61,7 @@ class FailingHandlerTests {
                     throw new IllegalArgumentException(hostile);
                 })
                 .withBean(Reading.class)
-                .withConfiguration(AutoConfigurations.of(P2pMapAutoConfiguration.class))
+                .withConfiguration(AutoConfigurations.of(P2pCapabilitiesAutoConfiguration.class))
                 .withPropertyValues("barrel.p2p.map.show-values=true")
                 .run(context -> assertThat(failure(mock.request("order", new byte[1])))
                         .message()

@@ -48,7 +48,7 @@ class P2pRemindersTests {
             @Override
             protected boolean isEligibleForOverriding(String name) {
                 return name.startsWith("io.barrel.p2p.spring.boot.schedule.")
-                        || name.startsWith("io.barrel.p2p.spring.boot.messaging.");
+                        || name.startsWith("io.barrel.p2p.spring.boot.internal.support.");
             }
 
             @Override

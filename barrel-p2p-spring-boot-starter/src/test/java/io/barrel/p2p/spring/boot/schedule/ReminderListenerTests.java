@@ -11,6 +11,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
@@ -118,7 +119,7 @@ class ReminderListenerTests {
         MockNode mock = new MockNode();
         new ApplicationContextRunner()
                 .withConfiguration(
-                        AutoConfigurations.of(P2pAutoConfiguration.class, P2pReminderAutoConfiguration.class))
+                        AutoConfigurations.of(P2pAutoConfiguration.class, P2pCapabilitiesAutoConfiguration.class))
                 .withBean(BarrelP2p.class, () -> mock.node)
                 .withBean("broken", bean)
                 .run(context -> assertThat(context)

@@ -18,6 +18,7 @@ import io.barrel.p2p.schedule.ScheduledJob;
 import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import io.barrel.p2p.spring.boot.leader.LeaderOnly;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.io.IOException;
@@ -49,7 +50,8 @@ class ScheduledMethodTests {
     private final Map<String, Declared> declared = new TreeMap<>();
 
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
-            .withConfiguration(AutoConfigurations.of(P2pAutoConfiguration.class, P2pScheduleAutoConfiguration.class))
+            .withConfiguration(
+                    AutoConfigurations.of(P2pAutoConfiguration.class, P2pCapabilitiesAutoConfiguration.class))
             .withBean(BarrelP2p.class, () -> mock.node)
             .withBean(Schedules.class, () -> schedules)
             .withPropertyValues("app.cron=0 0 2 * * *", "app.rate=PT15M", "app.zone=Europe/Berlin", "app.off=-");

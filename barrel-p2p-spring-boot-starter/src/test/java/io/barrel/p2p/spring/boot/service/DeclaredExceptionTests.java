@@ -12,7 +12,7 @@ import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.NodeApplication;
-import io.barrel.p2p.spring.boot.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.wire.NodeId;
 import java.io.FileNotFoundException;
 import java.io.IOException;

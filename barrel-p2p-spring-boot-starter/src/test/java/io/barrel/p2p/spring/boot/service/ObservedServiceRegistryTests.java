@@ -11,6 +11,7 @@ import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.service.InstanceChoice;
 import io.barrel.p2p.service.NoSuchServiceException;
 import io.barrel.p2p.service.ServiceRegistry;
+import io.barrel.p2p.spring.boot.internal.messaging.ObservedServiceRegistry;
 import io.barrel.p2p.wire.NodeId;
 import io.micrometer.observation.tck.TestObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistryAssert;

@@ -1,9 +1,7 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.spring.boot.autoconfigure.P2pAutoConfiguration;
-import io.barrel.p2p.spring.boot.discovery.P2pDiscoveryAutoConfiguration;
-import io.barrel.p2p.spring.boot.leader.P2pLeaderAutoConfiguration;
-import io.barrel.p2p.spring.boot.scope.P2pScopeAutoConfiguration;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pCapabilitiesAutoConfiguration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +33,7 @@ import org.springframework.scheduling.annotation.Scheduled;
     LifecycleAutoConfiguration.class,
     TaskSchedulingAutoConfiguration.class,
     P2pAutoConfiguration.class,
-    P2pDiscoveryAutoConfiguration.class,
-    P2pLeaderAutoConfiguration.class,
-    P2pScopeAutoConfiguration.class,
+    P2pCapabilitiesAutoConfiguration.class,
     P2pShedLockAutoConfiguration.class
 })
 public final class FiveTasks {

@@ -111,14 +111,14 @@ class LocksInApplicationTests {
         @Scheduled(fixedDelay = 3_600_000)
         @SchedulerLock(name = "plain")
         public void plain() {
-            PLAIN.complete(Caller.current().scheduledTask());
+            PLAIN.complete(CallStack.current().scheduledTask());
         }
 
         @Async
         @Scheduled(fixedDelay = 3_600_000)
         @SchedulerLock(name = "${lock.name:async}")
         public void async() {
-            ASYNC.complete(Caller.current().isAsync());
+            ASYNC.complete(CallStack.current().isAsync());
         }
 
         @Async
@@ -143,7 +143,7 @@ class LocksInApplicationTests {
             assertThat(Tasks.PLAIN).succeedsWithin(PATIENCE).isEqualTo("LocksInApplicationTests$Tasks.plain");
             assertThat(Tasks.ASYNC).succeedsWithin(PATIENCE).isEqualTo(true);
             assertThat(ScheduledLocks.of(context.getBeanFactory())).containsExactlyInAnyOrder("plain", "async");
-            assertThat(Caller.current().scheduledTask()).isNull();
+            assertThat(CallStack.current().scheduledTask()).isNull();
         });
     }
 }

@@ -25,7 +25,7 @@ class P2pShedLockAutoConfigurationTests {
     void providerIsThere() {
         runner.run(context -> {
             assertThat(context).hasSingleBean(LockProvider.class).hasSingleBean(P2pLockProvider.class);
-            assertThat(context).hasSingleBean(LockWork.class);
+            assertThat(context).hasSingleBean(LockDrainer.class);
         });
     }
 
@@ -36,7 +36,7 @@ class P2pShedLockAutoConfigurationTests {
                 .run(context -> assertThat(context)
                         .hasSingleBean(LockProvider.class)
                         .doesNotHaveBean(P2pLockProvider.class)
-                        .doesNotHaveBean(LockWork.class));
+                        .doesNotHaveBean(LockDrainer.class));
     }
 
     @Test
@@ -45,7 +45,7 @@ class P2pShedLockAutoConfigurationTests {
         runner.withBean("own", P2pLockProvider.class, () -> new P2pLockProvider(mock.node))
                 .withBean("wrapper", LockProvider.class, () -> wrapper, definition -> definition.setPrimary(true))
                 .run(context -> {
-                    assertThat(context).hasSingleBean(P2pLockProvider.class).hasSingleBean(LockWork.class);
+                    assertThat(context).hasSingleBean(P2pLockProvider.class).hasSingleBean(LockDrainer.class);
                     assertThat(context.getBean(LockProvider.class)).isSameAs(wrapper);
                 });
     }

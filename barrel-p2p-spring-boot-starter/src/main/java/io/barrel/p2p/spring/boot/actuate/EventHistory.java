@@ -1,0 +1,88 @@
+package io.barrel.p2p.spring.boot.actuate;
+
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import java.time.Clock;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+
+/**
+ * The last events of a node. Of the type with the most events the oldest go first, so that a flood of one type leaves the others. They are
+ * kept as long as the application runs, also when the node is restarted. Any thread.
+ */
+@RegisterReflectionForBinding(EventsDescriptor.class)
+final class EventHistory implements EndpointContributor, AutoCloseable {
+
+    static final int CAPACITY = 200;
+
+    private final Clock clock;
+    private final Deque<EventsDescriptor.Event> newestFirst = new ArrayDeque<>(CAPACITY);
+    private final Subscription subscription;
+    private long total;
+
+    /** Starts to record the events of a node. */
+    EventHistory(BarrelP2p node) {
+        this(node, Clock.systemUTC());
+    }
+
+    EventHistory(BarrelP2p node, Clock clock) {
+        this.clock = clock;
+        this.subscription = node.subscribe(NodeEvent.class, this::record);
+    }
+
+    @Override
+    public void contribute(EndpointOperations endpoint) {
+        endpoint.section("events", this::events);
+    }
+
+    EventsDescriptor events() {
+        synchronized (newestFirst) {
+            return new EventsDescriptor(new ArrayList<>(newestFirst), total);
+        }
+    }
+
+    /** Stops recording. */
+    @Override
+    public void close() {
+        subscription.close();
+    }
+
+    private void record(NodeEvent event) {
+        synchronized (newestFirst) {
+            newestFirst.addFirst(EventsDescriptor.Event.of(++total, clock.instant(), event));
+            if (newestFirst.size() > CAPACITY) {
+                removeOldest(mostFrequentType());
+            }
+        }
+    }
+
+    private String mostFrequentType() {
+        Map<String, Integer> counts = new HashMap<>();
+        String most = newestFirst.getLast().type();
+        for (Iterator<EventsDescriptor.Event> oldestFirst = newestFirst.descendingIterator(); oldestFirst.hasNext(); ) {
+            String type = oldestFirst.next().type();
+            if (counts.merge(type, 1, Integer::sum) > counts.getOrDefault(most, 0)) {
+                most = type;
+            }
+        }
+        return most;
+    }
+
+    private void removeOldest(String type) {
+        Iterator<EventsDescriptor.Event> oldestFirst = newestFirst.descendingIterator();
+        while (oldestFirst.hasNext()) {
+            if (oldestFirst.next().type().equals(type)) {
+                oldestFirst.remove();
+                return;
+            }
+        }
+    }
+}

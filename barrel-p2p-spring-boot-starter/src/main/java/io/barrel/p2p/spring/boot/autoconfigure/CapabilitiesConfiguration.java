@@ -1,0 +1,207 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.backup.Backups;
+import io.barrel.p2p.file.FileTransfer;
+import io.barrel.p2p.path.Paths;
+import io.barrel.p2p.relay.RelayConfig;
+import io.barrel.p2p.spring.boot.actuate.AuditConfiguration;
+import io.barrel.p2p.spring.boot.actuate.ContributorConfiguration;
+import io.barrel.p2p.spring.boot.cache.CacheConfiguration;
+import io.barrel.p2p.spring.boot.internal.lifecycle.JoinGate;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
+import io.barrel.p2p.spring.boot.internal.lifecycle.SyncGate;
+import io.barrel.p2p.spring.boot.internal.support.MergedAutoConfiguration;
+import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import io.barrel.p2p.spring.boot.leader.ClaimProperties;
+import io.barrel.p2p.spring.boot.leader.LeaderConfiguration;
+import io.barrel.p2p.spring.boot.map.MapConfiguration;
+import io.barrel.p2p.spring.boot.schedule.ReminderConfiguration;
+import io.barrel.p2p.spring.boot.schedule.ScheduleConfiguration;
+import io.barrel.p2p.store.Synchronization;
+import io.barrel.p2p.stream.Streams;
+import io.barrel.p2p.transport.DatagramRelay;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+
+/** The properties and beans of all capabilities of a node. {@link MergedAutoConfiguration.Selector} imports it. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnBean({BarrelP2p.class, P2pProperties.class})
+@EnableConfigurationProperties({
+    ChannelGcProperties.class,
+    DiscoveryProperties.class,
+    GossipProperties.class,
+    LinkProperties.class,
+    MembershipProperties.class,
+    MemoryProperties.class,
+    MessagingProperties.class,
+    PathProperties.class,
+    ProxyProperties.class,
+    ReplicaProperties.class,
+    RosterProperties.class,
+    RouterProperties.class,
+    ScheduleProperties.class,
+    ScopeProperties.class,
+    SocketProperties.class,
+    StreamProperties.class
+})
+@Import({
+    CacheConfiguration.class,
+    LeaderConfiguration.class,
+    MapConfiguration.class,
+    ReminderConfiguration.class,
+    ScheduleConfiguration.class,
+    ContributorConfiguration.class,
+    AuditConfiguration.class
+})
+final class CapabilitiesConfiguration {
+
+    @Bean
+    @MovedFrom("discovery.P2pDiscoveryAutoConfiguration")
+    PropertiesCustomizer p2pDiscoveryProperties(
+            P2pProperties node, DiscoveryProperties properties, ListableBeanFactory beans) {
+        return builder -> builder.discovery(new DiscoverySelection(beans, node).select(properties));
+    }
+
+    @Bean
+    @MovedFrom("gossip.P2pGossipAutoConfiguration")
+    PropertiesCustomizer p2pGossipProperties(GossipProperties properties) {
+        return builder -> builder.gossip(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("leader.P2pLeaderAutoConfiguration")
+    PropertiesCustomizer p2pClaimProperties(ClaimProperties properties) {
+        return builder -> builder.with(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("membership.P2pMembershipAutoConfiguration")
+    PropertiesCustomizer p2pMembershipProperties(MembershipProperties properties) {
+        return builder -> builder.membership(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("messaging.P2pMessagingAutoConfiguration")
+    PropertiesCustomizer p2pMessagingProperties(MessagingProperties properties) {
+        return builder -> builder.messaging(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("messaging.P2pMessagingAutoConfiguration")
+    PropertiesCustomizer p2pMemoryProperties(MemoryProperties properties) {
+        return builder -> builder.with(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("relay.P2pRelayAutoConfiguration")
+    PropertiesCustomizer p2pRelayProperties(RouterProperties router, ProxyProperties proxy) {
+        return builder -> builder.relay(
+                new RelayConfig(router.maxInFlight(), router.cacheSweepPeriod(), proxy.castMaxInFlight()));
+    }
+
+    @Bean
+    @MovedFrom("replica.P2pReplicaAutoConfiguration")
+    PropertiesCustomizer p2pReplicaProperties(ReplicaProperties properties) {
+        return builder -> builder.replica(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("roster.P2pRosterAutoConfiguration")
+    PropertiesCustomizer p2pRosterProperties(RosterProperties properties) {
+        return builder -> builder.roster(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("schedule.P2pScheduleAutoConfiguration")
+    PropertiesCustomizer p2pScheduleProperties(ScheduleProperties properties) {
+        return builder -> builder.with(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("scope.P2pScopeAutoConfiguration")
+    PropertiesCustomizer p2pScopeProperties(ScopeProperties properties, Environment environment) {
+        return builder -> builder.with(properties.config(environment.getProperty("spring.application.name")));
+    }
+
+    @Bean
+    @MovedFrom("stream.P2pStreamAutoConfiguration")
+    PropertiesCustomizer p2pStreamProperties(StreamProperties properties) {
+        return builder -> builder.with(properties.config());
+    }
+
+    @Bean
+    @MovedFrom("transport.P2pTransportAutoConfiguration")
+    PropertiesCustomizer p2pLinkProperties(
+            LinkProperties link, PathProperties path, SocketProperties socket, ChannelGcProperties channelGc) {
+        return builder -> builder.link(link.config())
+                .with(path.config())
+                .channelGc(channelGc.config())
+                .maxPendingHandshakes(socket.maxPendingHandshakes())
+                .retryAbove(socket.retryAbove());
+    }
+
+    @Bean
+    @MovedFrom("transport.P2pTransportAutoConfiguration")
+    PropertiesCustomizer p2pDatagramRelay(ObjectProvider<DatagramRelay> relay) {
+        return builder -> relay.ifAvailable(builder::with);
+    }
+
+    @Bean(destroyMethod = "")
+    @MovedFrom("backup.P2pBackupAutoConfiguration")
+    @ConditionalOnMissingBean
+    Backups p2pBackups(BarrelP2p node) {
+        return node.backups();
+    }
+
+    @Bean(destroyMethod = "")
+    @MovedFrom("replica.P2pReplicaAutoConfiguration")
+    @ConditionalOnMissingBean
+    Synchronization p2pSynchronization(BarrelP2p node) {
+        return node.synchronization();
+    }
+
+    @Bean
+    @MovedFrom("replica.P2pReplicaAutoConfiguration")
+    @ConditionalOnMissingBean
+    SyncGate p2pSyncGate(BarrelP2p node, ConfigurableApplicationContext context) {
+        return new SyncGate(node, context);
+    }
+
+    @Bean
+    @MovedFrom("replica.P2pReplicaAutoConfiguration")
+    @ConditionalOnMissingBean
+    JoinGate p2pJoinGate(BarrelP2p node, Readiness readiness, ConfigurableApplicationContext context) {
+        return new JoinGate(node, readiness, context);
+    }
+
+    @Bean(destroyMethod = "")
+    @MovedFrom("stream.P2pStreamAutoConfiguration")
+    @ConditionalOnMissingBean
+    Streams p2pStreams(BarrelP2p node) {
+        return node.streams();
+    }
+
+    @Bean
+    @MovedFrom("stream.P2pStreamAutoConfiguration")
+    @ConditionalOnMissingBean
+    FileTransfer p2pFileTransfer(Streams streams) {
+        return new FileTransfer(streams);
+    }
+
+    @Bean(destroyMethod = "")
+    @MovedFrom("transport.P2pTransportAutoConfiguration")
+    @ConditionalOnMissingBean
+    Paths p2pPaths(BarrelP2p node) {
+        return node.paths();
+    }
+}

@@ -1,0 +1,45 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * Parameters of broadcasts.
+ *
+ * @param maxBroadcast Largest payload of a broadcast, at most 1MB.
+ * @param cacheAge How long a broadcast is kept for nodes that missed it.
+ * @param cacheBytes Total size of the broadcasts that are kept for nodes that missed them.
+ * @param queueLength Number of broadcasts that may wait for one subscriber; it misses further ones.
+ * @param queueBytes Total size of the broadcasts that may wait for one subscriber.
+ * @param listenerThreads Number of listeners that may run, and block, at the same time.
+ */
+@ConfigurationProperties(P2pProperties.PREFIX + ".gossip")
+public record GossipProperties(
+        @DefaultValue("1MB") DataSize maxBroadcast,
+        @DefaultValue("60s") Duration cacheAge,
+        @DefaultValue("32MB") DataSize cacheBytes,
+        @DefaultValue("1024") int queueLength,
+        @DefaultValue("16MB") DataSize queueBytes,
+        @DefaultValue("64") int listenerThreads) {
+
+    /** Parameters without a property keep their defaults. */
+    GossipConfig config() {
+        return GossipConfig.builder()
+                .maxBroadcast(saturated(maxBroadcast))
+                .cacheAge(cacheAge)
+                .cacheBytes(cacheBytes.toBytes())
+                .queueLength(queueLength)
+                .queueBytes(queueBytes.toBytes())
+                .listenerThreads(listenerThreads)
+                .build();
+    }
+
+    /** Cuts a size that does not fit an int to the largest int, which is out of bounds too. */
+    private static int saturated(DataSize size) {
+        return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, size.toBytes()));
+    }
+}

@@ -1,0 +1,26 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.engine.MemoryConfig;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The memory for messages and broadcasts, and for maps and reminders.
+ *
+ * @param heapPercent Share of the JVM's largest heap, in percent, that messages and broadcasts may take together while they wait, are handled or
+ *     are kept.
+ * @param dataPercent Share of the JVM's largest heap, in percent, that maps and reminders may take; writes beyond it are refused.
+ */
+@ConfigurationProperties(P2pProperties.PREFIX + ".memory")
+public record MemoryProperties(
+        @DefaultValue("60") int heapPercent,
+        @DefaultValue("40") int dataPercent) {
+
+    MemoryConfig config() {
+        return MemoryConfig.builder()
+                .heapPercent(heapPercent)
+                .dataPercent(dataPercent)
+                .build();
+    }
+}

@@ -1,0 +1,69 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.error.InvalidConfigurationException;
+import java.io.FileNotFoundException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ResourceUtils;
+
+/**
+ * Reads paths from properties. A relative path is below the working directory; Spring's own conversion to {@link Path} would look on the
+ * class path first, and the build would package the node's keys. {@code file:} and {@code classpath:} work as usual.
+ */
+final class PathProperty {
+
+    private static final Logger logger = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.autoconfigure.WrittenPath");
+
+    private PathProperty() {}
+
+    /**
+     * Reads the path in a property.
+     *
+     * @param property name of the property, without the prefix
+     * @throws InvalidConfigurationException if the text is not a path in the file system
+     */
+    public static Path of(String property, String text) {
+        try {
+            Path path = ResourceUtils.getFile(text).toPath();
+            Path normal = path.normalize();
+            return normal.toString().isEmpty() ? path : normal;
+        } catch (FileNotFoundException | InvalidPathException e) {
+            InvalidConfigurationException refusal = new InvalidConfigurationException(
+                    property, text, "must be a path in the file system, such as /var/lib/orders: " + e.getMessage());
+            refusal.initCause(e);
+            throw refusal;
+        }
+    }
+
+    /** As {@link #of}; null for a property that is not set. */
+    public static @Nullable Path ofNullable(String property, @Nullable String text) {
+        return text == null ? null : of(property, text);
+    }
+
+    /** Warns if the data directory does not exist and there is a node's data on the class path, where release 99ba390 could put it. */
+    static void warnOfClassPath(Path dataDir) {
+        if (dataDir.isAbsolute() || Files.exists(dataDir)) {
+            return;
+        }
+        Path former;
+        try {
+            former = ResourceUtils.getFile(ResourceUtils.CLASSPATH_URL_PREFIX + dataDir)
+                    .toPath();
+        } catch (FileNotFoundException e) {
+            return; // Nothing to warn of.
+        }
+        if (Files.exists(former.resolve("node.state"))) {
+            logger.atWarn()
+                    .addKeyValue("directory", former)
+                    .log(
+                            "The class path has the keys of a node, in {}, and a build would package them: move the"
+                                    + " directory to {} to keep using them",
+                            former,
+                            dataDir.toAbsolutePath());
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.error.DurationText;
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import io.barrel.p2p.text.WrittenText;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.core.env.PropertyResolver;
+
+/**
+ * Checks the values of {@code barrel.p2p} properties while they are bound. An empty value counts as not set, a variable that is not set
+ * stops the start, and a number without a unit that was probably meant as seconds is warned of.
+ */
+final class PropertyBindHandler extends AbstractBindHandler {
+
+    private static final Logger logger =
+            LoggerFactory.getLogger("io.barrel.p2p.spring.boot.autoconfigure.WrittenValues");
+    private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(P2pProperties.PREFIX);
+    private static final ConfigurationPropertyName PREVIOUS_COOKIES = PREFIX.append("previous-cookies");
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{([^{}:]+)}");
+
+    /** A value in seconds that is read as milliseconds is a thousandth of what was meant. Below a fiftieth of the default, that is assumed. */
+    private static final int IMPLAUSIBLE = 50;
+
+    private final PropertyResolver variables;
+
+    PropertyBindHandler(BindHandler parent, PropertyResolver variables) {
+        super(parent);
+        this.variables = variables;
+    }
+
+    @Override
+    public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+        // A list cannot be bound if one of its elements is missing: empty elements are left out by the code that reads
+        // the list.
+        if (PREFIX.isAncestorOf(name)
+                && written(name, context) instanceof String text
+                && isEmpty(name, text)
+                && !name.isLastElementIndexed()) {
+            return null;
+        }
+        return super.onStart(name, target, context);
+    }
+
+    private static @Nullable Object written(ConfigurationPropertyName name, BindContext context) {
+        return StreamSupport.stream(context.getSources().spliterator(), false)
+                .map(source -> source.getConfigurationProperty(name))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(ConfigurationProperty::getValue)
+                .orElse(null);
+    }
+
+    private boolean isEmpty(ConfigurationPropertyName name, String text) {
+        try {
+            return WrittenText.strip(variables.resolveRequiredPlaceholders(text))
+                    .isEmpty();
+        } catch (IllegalArgumentException unresolved) {
+            // The message of this exception has the whole value, which may be a secret.
+            throw notSet(property(name), text);
+        }
+    }
+
+    /** Otherwise the text of the placeholder itself would become the value, such as a cookie that anybody can read in the documentation. */
+    private static InvalidConfigurationException notSet(String property, String text) {
+        Matcher variable = VARIABLE.matcher(text);
+        String name = variable.find() ? variable.group(1) : "…";
+        return new InvalidConfigurationException(
+                property,
+                "${" + name + "}",
+                "refers to a variable that is not set: set " + name + ", or give it a default, as in ${" + name
+                        + ":…}");
+    }
+
+    @Override
+    public @Nullable Object onSuccess(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+        ConfigurationProperty written = context.getConfigurationProperty();
+        if (result instanceof Duration duration
+                && written != null
+                && PREFIX.isAncestorOf(name)
+                && isNumber(written.getValue())) {
+            warnOfSeconds(property(name), duration, written);
+        }
+        Object meant = name.equals(PREVIOUS_COOKIES) && written != null && name.equals(written.getName())
+                ? secrets(written.getValue().toString(), result)
+                : result;
+        return super.onSuccess(name, target, context, meant);
+    }
+
+    /** Binding trims the elements of a comma-separated list, but white space counts in a secret. So text without a comma is taken unchanged. */
+    private Object secrets(String text, Object elements) {
+        String one = variables.resolvePlaceholders(text);
+        return one.indexOf(',') < 0 ? List.of(one) : elements;
+    }
+
+    /** Paths are bound as text, but code such as a {@code @DynamicPropertySource} may have set a {@link Path} object. */
+    @Override
+    public @Nullable Object onFailure(
+            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) throws Exception {
+        ConfigurationProperty written = context.getConfigurationProperty();
+        return written != null && PREFIX.isAncestorOf(name) && written.getValue() instanceof Path path
+                ? path.toString()
+                : super.onFailure(name, target, context, error);
+    }
+
+    private static String property(ConfigurationPropertyName name) {
+        return name.toString().substring(P2pProperties.PREFIX.length() + 1);
+    }
+
+    private static boolean isNumber(Object value) {
+        return value instanceof Number || value.toString().strip().matches("\\d+");
+    }
+
+    private static void warnOfSeconds(String property, Duration duration, ConfigurationProperty written) {
+        KnownProperties.defaultDuration(property)
+                .filter(usual -> duration.multipliedBy(IMPLAUSIBLE).compareTo(usual) < 0 && !duration.isZero())
+                .ifPresent(usual -> logger.atWarn()
+                        .log(
+                                "barrel.p2p.{}={} means {}, because a number without a unit is in milliseconds; the"
+                                        + " default is {}. Write {}s for seconds",
+                                property,
+                                written.getValue(),
+                                DurationText.of(duration),
+                                DurationText.of(usual),
+                                written.getValue()));
+    }
+}

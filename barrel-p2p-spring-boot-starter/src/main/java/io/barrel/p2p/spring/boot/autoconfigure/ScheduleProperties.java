@@ -1,0 +1,26 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Parameters of jobs.
+ *
+ * @param threads How many jobs and handlers of reminders this node runs at once.
+ * @param stopTimeout How long a node that stops waits for jobs to end before it interrupts them; less than
+ *     claim.stop-timeout.
+ */
+@ConfigurationProperties(P2pProperties.PREFIX + ".schedule")
+public record ScheduleProperties(
+        @DefaultValue("8") int threads, @DefaultValue("15s") Duration stopTimeout) {
+
+    ScheduleConfig config() {
+        return ScheduleConfig.builder()
+                .threads(threads)
+                .stopTimeout(stopTimeout)
+                .build();
+    }
+}

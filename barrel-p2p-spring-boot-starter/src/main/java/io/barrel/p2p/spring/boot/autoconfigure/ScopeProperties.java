@@ -1,0 +1,50 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import io.barrel.p2p.text.WrittenText;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+
+/**
+ * The property of the scope.
+ *
+ * @param scope Whom the names of jobs, elections, shards, locks and caches belong to. With "application" they belong to
+ *     spring.application.name; any other word names a scope that applications share. By default they are cluster-wide.
+ */
+@ConfigurationProperties(P2pProperties.PREFIX)
+public record ScopeProperties(@Nullable String scope) {
+
+    private static final String APPLICATION = "application";
+
+    /**
+     * The scope of a node.
+     *
+     * @param applicationName the value of {@code spring.application.name}
+     * @throws InvalidConfigurationException if the scope is not valid, or is that of an application without a name
+     */
+    Scope config(@Nullable String applicationName) {
+        String application = application(applicationName);
+        String name = scope == null ? "" : WrittenText.value(scope);
+        if (!name.equalsIgnoreCase(APPLICATION)) {
+            return Scope.of(application, name.isEmpty() ? null : name);
+        }
+        if (application == null) {
+            throw new InvalidConfigurationException(
+                    "scope", name, "needs the name of the application: set spring.application.name");
+        }
+        return Scope.of(application, application);
+    }
+
+    /** Spring accepts any text as the name of an application, so one that a scope cannot have is changed, not refused. */
+    private static @Nullable String application(@Nullable String written) {
+        String name = written == null ? "" : WrittenText.strip(written).replaceAll("\\p{Cc}", " ");
+        if (name.length() <= Scope.MAX_NAME) {
+            return name.isEmpty() ? null : name;
+        }
+        String hash = HexFormat.of().toHexDigits(name.hashCode());
+        return name.substring(0, name.offsetByCodePoints(0, Scope.MAX_NAME / 4)) + "-" + hash;
+    }
+}

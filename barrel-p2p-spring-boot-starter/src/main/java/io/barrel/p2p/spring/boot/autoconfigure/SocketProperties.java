@@ -1,0 +1,16 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Limits that protect the socket.
+ *
+ * @param maxPendingHandshakes Number of inbound connections that may be unauthenticated at the same time.
+ * @param retryAbove Number of unauthenticated inbound connections above which a new one must first prove its address.
+ */
+@ConfigurationProperties(P2pProperties.PREFIX + ".transport")
+public record SocketProperties(
+        @DefaultValue("256") int maxPendingHandshakes,
+        @DefaultValue("64") int retryAbove) {}

@@ -1,0 +1,26 @@
+package io.barrel.p2p.spring.boot.autoconfigure;
+
+import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import io.barrel.p2p.stream.StreamConfig;
+import java.time.Duration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Parameters of streams.
+ *
+ * @param handlerThreads Number of handlers of streams that may run, and block, at the same time.
+ * @param idleTimeout After which time without a byte a stream ends, unless it has its own limit.
+ */
+@ConfigurationProperties(P2pProperties.PREFIX + ".stream")
+public record StreamProperties(
+        @DefaultValue("64") int handlerThreads,
+        @DefaultValue("5m") Duration idleTimeout) {
+
+    StreamConfig config() {
+        return StreamConfig.builder()
+                .handlerThreads(handlerThreads)
+                .idleTimeout(idleTimeout)
+                .build();
+    }
+}

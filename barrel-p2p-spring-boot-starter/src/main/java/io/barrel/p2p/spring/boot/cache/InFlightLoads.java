@@ -1,0 +1,155 @@
+package io.barrel.p2p.spring.boot.cache;
+
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache.ValueWrapper;
+
+/**
+ * Loads each value of a cache once, even if several callers want it at the same time. Unlike Caffeine's own loads,
+ * these do not block evictions: a caller that asks after an eviction does not get a value whose load began before it.
+ * Any thread.
+ */
+final class InFlightLoads {
+
+    /** The load that each blocked thread waits for, in any cache. */
+    private static final Map<Thread, Load> awaited = new ConcurrentHashMap<>();
+
+    private final SharedCache cache;
+    private final ConcurrentMap<Object, Load> inFlight = new ConcurrentHashMap<>();
+
+    /**
+     * A value that is being loaded.
+     *
+     * @param since as in {@link Put}
+     * @param caller the thread that is in the loader; none once a loader that does not block has returned
+     */
+    private record Load(
+            long since, AtomicReference<@Nullable Thread> caller, CompletableFuture<@Nullable ValueWrapper> value) {
+
+        Load(long since) {
+            this(since, new AtomicReference<>(Thread.currentThread()), new CompletableFuture<>());
+        }
+    }
+
+    InFlightLoads(SharedCache cache) {
+        this.cache = cache;
+    }
+
+    /**
+     * The value of a key that was missing. If the loader throws, its caller gets the exception, and other callers that
+     * wait use their own loaders.
+     */
+    ValueWrapper load(Object key, long since, Supplier<ValueWrapper> loader) {
+        while (true) {
+            Load own = new Load(since);
+            Load other = begin(key, own);
+            if (other == null) {
+                return load(key, own, loader);
+            }
+            ValueWrapper loaded = await(other);
+            if (loaded != null) {
+                return loaded;
+            }
+        }
+    }
+
+    private ValueWrapper load(Object key, Load own, Supplier<ValueWrapper> loader) {
+        ValueWrapper value = null;
+        try {
+            // Another load may have ended just before this one began.
+            value = cache.store().peek(key);
+            if (value == null) {
+                value = loader.get();
+                cache.keep(key, value.get(), own.since());
+            }
+            return value;
+        } finally {
+            inFlight.remove(key, own);
+            own.value().complete(value);
+        }
+    }
+
+    private @Nullable ValueWrapper await(Load other) {
+        awaited.put(Thread.currentThread(), other);
+        try {
+            checkNoCycle(other);
+            return other.value().join();
+        } catch (CompletionException e) {
+            return null;
+        } finally {
+            awaited.remove(Thread.currentThread());
+        }
+    }
+
+    /** Fails instead of a deadlock: if a load is that of this thread, or waits for one, directly or through others. */
+    private void checkNoCycle(Load first) {
+        Set<Thread> seen = new HashSet<>();
+        for (Load load = first; load != null && !load.value().isDone(); ) {
+            Thread caller = load.caller().get();
+            if (caller == Thread.currentThread()) {
+                throw new IllegalStateException(
+                        "The loader of a key of the cache " + cache.name() + " needs that same key");
+            }
+            load = caller != null && seen.add(caller) ? awaited.get(caller) : null;
+        }
+    }
+
+    /**
+     * As {@link #load}, for a loader that does not block. If it fails, all callers that wait get its exception. If it
+     * completes with null, nothing is cached.
+     */
+    CompletableFuture<@Nullable ValueWrapper> loadAsync(
+            Object key, long since, Supplier<CompletableFuture<@Nullable ValueWrapper>> loader) {
+        Load own = new Load(since);
+        Load other = begin(key, own);
+        if (other != null) {
+            checkNoCycle(other);
+            return other.value().copy();
+        }
+        CompletableFuture<@Nullable ValueWrapper> loading;
+        try {
+            loading = loader.get();
+        } catch (RuntimeException | Error e) {
+            loading = CompletableFuture.failedFuture(e);
+        }
+        own.caller().set(null);
+        return loading.whenComplete((value, failure) -> {
+            try {
+                if (value != null) {
+                    cache.keep(key, value.get(), since);
+                }
+            } finally {
+                inFlight.remove(key, own);
+                if (failure == null) {
+                    own.value().complete(value);
+                } else {
+                    own.value().completeExceptionally(failure);
+                }
+            }
+        });
+    }
+
+    /** Begins a load. If another one is in flight whose value is not outdated, returns that instead. */
+    private @Nullable Load begin(Object key, Load own) {
+        while (true) {
+            Load other = inFlight.putIfAbsent(key, own);
+            if (other == null) {
+                return null;
+            }
+            if (!cache.isChanged(key, other.since())) {
+                return other;
+            }
+            if (inFlight.replace(key, other, own)) {
+                return null;
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package io.barrel.p2p.spring.boot.internal.lifecycle;
+
+/** A bean of the starter through which an application may use maps, reminders or jobs without injecting them. */
+public interface ReplicatedStateUser {
+
+    /** Whether the application does so. Any thread, once all singletons exist. */
+    boolean usesState();
+
+    /** Applies the state that the node has now. Called on the starting thread, before the runners and before the application is ready. */
+    default void catchUp() {}
+}

@@ -1,0 +1,87 @@
+package io.barrel.p2p.spring.boot.internal.messaging;
+
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.GossipListener;
+import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
+import io.barrel.p2p.spring.boot.listener.P2pListener;
+import io.barrel.p2p.spring.boot.method.PayloadException;
+import java.lang.reflect.InvocationTargetException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls a listener method for broadcasts, and those of its bean that take {@link Lagged} when broadcasts were lost. A failure of a call is
+ * only logged.
+ */
+final class ListenerMethod implements GossipListener {
+
+    private static final Logger logger = LoggerFactory.getLogger(P2pListener.class);
+
+    private final BeanMethod<Broadcast> method;
+    private final List<BeanMethod<Lagged>> told;
+
+    ListenerMethod(BeanMethod<Broadcast> method, List<BeanMethod<Lagged>> told) {
+        this.method = method;
+        this.told = told;
+    }
+
+    String name() {
+        return method.name();
+    }
+
+    @Override
+    public void onBroadcast(Broadcast broadcast) {
+        take(broadcast);
+    }
+
+    /** Calls the method. Returns its failure, which is already logged, or null. */
+    @Nullable
+    Throwable take(Broadcast broadcast) {
+        return call(method, broadcast, broadcast.topic(), broadcast.origin());
+    }
+
+    @Override
+    public void onLagged(Lagged lagged) {
+        take(lagged);
+    }
+
+    /** As {@link #take(Broadcast)}, with the first failure of several methods. */
+    @Nullable
+    Throwable take(Lagged lagged) {
+        List<Throwable> failures = told.stream()
+                .map(listener -> call(listener, lagged, lagged.topic(), ""))
+                .filter(Objects::nonNull)
+                .toList();
+        return failures.isEmpty() ? null : failures.get(0);
+    }
+
+    private static <M> @Nullable Throwable call(BeanMethod<M> method, M message, String topic, Object origin) {
+        try {
+            method.callAndWait(message);
+            return null;
+        } catch (PayloadException e) {
+            logger.atWarn()
+                    .addKeyValue("topic", topic)
+                    .addKeyValue("origin", origin)
+                    .log(
+                            "Skipped a broadcast to {} from {} that {} cannot accept: {}",
+                            topic,
+                            origin,
+                            method.name(),
+                            e.getMessage());
+            logger.debug("Why it cannot be accepted", e);
+            return e;
+        } catch (InvocationTargetException e) {
+            logger.atError()
+                    .addKeyValue("topic", topic)
+                    .addKeyValue("origin", origin)
+                    .setCause(e.getTargetException())
+                    .log("{} failed for a broadcast to {}", method.name(), topic);
+            return e.getTargetException();
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package io.barrel.p2p.spring.boot.internal.messaging;
+
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.messaging.Addresses;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.MessagingException;
+import io.barrel.p2p.service.NoSuchServiceException;
+import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
+import io.barrel.p2p.wire.NodeId;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.observation.transport.Kind;
+import io.micrometer.observation.transport.ReceiverContext;
+import io.micrometer.observation.transport.SenderContext;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes requests as {@code barrel.p2p.request}, messages without a reply as {@code barrel.p2p.send}, broadcasts as {@code
+ * barrel.p2p.publish}, and their handlers and listeners as {@code barrel.p2p.handle} and {@code barrel.p2p.listen}. The trace is sent in
+ * the context of each message and broadcast. Callbacks on the stages that are returned here run in that trace.
+ */
+final class MessageObservations {
+
+    private final ObservationRegistry registry;
+
+    /** Creates observations in the given registry. */
+    MessageObservations(ObservationRegistry registry) {
+        this.registry = registry;
+    }
+
+    /**
+     * Observes a request until its reply.
+     *
+     * @param address what is called, as the observation names it
+     * @param callee the node or service that is called
+     * @param context the pairs that the application sends with the payload
+     * @param send sends the request, with the trace in its context
+     * @return completes as the stage that {@code send} returned. Cancelling it cancels that stage
+     */
+    public CompletionStage<ByteBuffer> request(
+            String address,
+            String callee,
+            Map<String, String> context,
+            Function<Map<String, String>, CompletionStage<ByteBuffer>> send) {
+        return observe(Kind.CLIENT, context, sender -> toAddress("request", sender, address, callee), send);
+    }
+
+    /** As {@link #request}, for a message without a reply: until it has arrived. */
+    public CompletionStage<Void> send(
+            String address,
+            String callee,
+            Map<String, String> context,
+            Function<Map<String, String>, CompletionStage<Void>> send) {
+        return observe(Kind.PRODUCER, context, sender -> toAddress("send", sender, address, callee), send);
+    }
+
+    private Observation toAddress(String verb, SenderContext<?> sender, String address, String callee) {
+        sender.setRemoteServiceName(callee);
+        return observation(verb, sender, "address", address).highCardinalityKeyValue("node", callee);
+    }
+
+    /** Observes a broadcast until it is on its way to the neighbours. */
+    public CompletionStage<Void> publish(
+            String topic, Map<String, String> context, Function<Map<String, String>, CompletionStage<Void>> publish) {
+        return observe(Kind.PRODUCER, context, sender -> observation("publish", sender, "topic", topic), publish);
+    }
+
+    private Observation observation(String verb, Observation.Context context, String kind, String destination) {
+        return Observation.createNotStarted("barrel.p2p." + verb, () -> context, registry)
+                .contextualName(verb + " " + destination)
+                .highCardinalityKeyValue(kind, destination);
+    }
+
+    private <T> CompletionStage<T> observe(
+            Kind kind,
+            Map<String, String> context,
+            Function<SenderContext<?>, Observation> observed,
+            Function<Map<String, String>, CompletionStage<T>> send) {
+        Map<String, String> carrier = new HashMap<>(context);
+        SenderContext<Map<String, String>> sender = new SenderContext<>(MessageObservations::addIfItFits, kind);
+        sender.setCarrier(carrier);
+        Observation observation = observed.apply(sender).start();
+        try {
+            return followed(observation, send.apply(carrier));
+        } catch (RuntimeException e) {
+            end(observation, e);
+            throw e;
+        }
+    }
+
+    /** Adds a pair unless the context would become too large: a request must not fail because of tracing. */
+    private static void addIfItFits(@Nullable Map<String, String> carrier, String key, String value) {
+        if (carrier == null) {
+            return;
+        }
+        Map<String, String> larger = new HashMap<>(carrier);
+        larger.put(key, value);
+        try {
+            Addresses.requireContext(larger);
+        } catch (IllegalArgumentException e) {
+            return;
+        }
+        carrier.put(key, value);
+    }
+
+    /** Callbacks on the result run in the scope of the observation. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
+    private <T> CompletionStage<T> followed(Observation observation, CompletionStage<T> sent) {
+        // Of the class of what was sent, which decides what happens when somebody waits for it.
+        CompletableFuture<T> result = sent.toCompletableFuture().newIncompleteFuture();
+        sent.whenComplete((value, failure) -> {
+            try {
+                end(observation, failure);
+                inScope(observation, () -> complete(result, value, failure));
+            } finally {
+                // The caller waits for the result, even if an observation handler throws.
+                complete(result, value, failure);
+            }
+        });
+        result.whenComplete((value, failure) -> {
+            if (result.isCancelled()) {
+                sent.toCompletableFuture().cancel(true);
+            }
+        });
+        return result;
+    }
+
+    private static <T> void complete(CompletableFuture<T> result, T value, @Nullable Throwable failure) {
+        if (failure == null) {
+            result.complete(value);
+        } else {
+            result.completeExceptionally(failure);
+        }
+    }
+
+    /**
+     * Runs a task in the scope of an observation that has ended. The caller's scope cannot be used: it may end meanwhile on another thread,
+     * and Micrometer Tracing would then leave its trace on this one.
+     */
+    private void inScope(Observation ended, Runnable task) {
+        Observation.Scope before = registry.getCurrentObservationScope();
+        Observation.Scope scope;
+        try {
+            scope = ended.openScope();
+        } catch (RuntimeException e) {
+            // Micrometer's test registry, for example, rejects the scope of an observation that has ended.
+            registry.setCurrentObservationScope(before);
+            return;
+        }
+        try (scope) {
+            task.run();
+        }
+    }
+
+    /** Wraps a handler so that each call is observed until it has replied. */
+    public MessageHandler observed(MessageHandler handler) {
+        MessageHandler observed = message -> handle(message, handler);
+        return handler.isOrdered() ? observed : MessageHandler.unordered(observed);
+    }
+
+    @SuppressWarnings("try") // the scope only has to be open
+    private CompletionStage<ByteBuffer> handle(Message message, MessageHandler handler) throws Exception {
+        Observation observation = received(
+                        message.wantsReply() ? Kind.SERVER : Kind.CONSUMER,
+                        message.context(),
+                        message.from(),
+                        receiver -> observation("handle", receiver, "address", message.address()))
+                .start();
+        CompletionStage<ByteBuffer> reply;
+        try (Observation.Scope scope = observation.openScope()) {
+            reply = handler.onMessage(message);
+        } catch (Exception | Error e) {
+            end(observation, e);
+            throw e;
+        }
+        reply.whenComplete((value, failure) -> end(observation, failure));
+        return reply;
+    }
+
+    /**
+     * Observes a listener while it is called.
+     *
+     * @param listener calls the listener and returns its failure, or null
+     */
+    public void listen(Broadcast broadcast, Supplier<@Nullable Throwable> listener) {
+        call(
+                listener,
+                received(
+                        Kind.CONSUMER,
+                        broadcast.context(),
+                        broadcast.origin(),
+                        receiver -> observation("listen", receiver, "topic", broadcast.topic())));
+    }
+
+    /** Observes a listener that is called for lost broadcasts. This begins a new trace. */
+    public void listen(Lagged lagged, Supplier<@Nullable Throwable> listener) {
+        call(listener, observation("listen", new Observation.Context(), "topic", lagged.topic()));
+    }
+
+    private static void call(Supplier<@Nullable Throwable> listener, Observation observation) {
+        observation.start();
+        Throwable failure = null;
+        try {
+            failure = observation.scoped(listener);
+        } catch (RuntimeException | Error e) {
+            failure = e;
+            throw e;
+        } finally {
+            end(observation, failure);
+        }
+    }
+
+    private static Observation received(
+            Kind kind, Map<String, String> context, NodeId from, Function<ReceiverContext<?>, Observation> observed) {
+        ReceiverContext<Map<String, String>> receiver = new ReceiverContext<>((carrier, key) -> carrier.get(key), kind);
+        receiver.setCarrier(context);
+        receiver.setRemoteServiceName(from.value());
+        return observed.apply(receiver).highCardinalityKeyValue("node", from.value());
+    }
+
+    private static void end(Observation observation, @Nullable Throwable failure) {
+        observation.lowCardinalityKeyValue("outcome", outcome(failure));
+        if (failure != null) {
+            observation.error(failure);
+        }
+        observation.stop();
+    }
+
+    private static String outcome(@Nullable Throwable failure) {
+        if (failure == null) {
+            return "ok";
+        }
+        Throwable cause = ReplyReader.cause(failure);
+        if (cause instanceof MessagingException of) {
+            return of.failure().word();
+        }
+        if (cause instanceof NoSuchServiceException) {
+            return "no_service";
+        }
+        return cause instanceof CancellationException ? "cancelled" : "error";
+    }
+}

@@ -1,0 +1,234 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.spring.boot.method.InvalidMethodException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.aopalliance.aop.Advice;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.Nullness;
+import org.springframework.util.ReflectionUtils;
+
+/** A method of a bean with an annotation such as {@code @P2pListener}. Compared by identity. */
+public final class AnnotatedMethod {
+
+    private static final Logger logger = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.method.AnnotatedMethod");
+
+    private final ConfigurableBeanFactory beans;
+    private final String bean;
+    private final Class<?> target;
+    private final Method method;
+    private final Class<? extends Annotation> annotation;
+
+    /**
+     * Creates an annotated method.
+     *
+     * @param beans the bean factory with the bean
+     * @param bean name of the bean
+     * @param target class of the bean behind its proxy
+     * @param method the method as that class declares it
+     * @param annotation the annotation of the method or of its class
+     */
+    public AnnotatedMethod(
+            ConfigurableBeanFactory beans,
+            String bean,
+            Class<?> target,
+            Method method,
+            Class<? extends Annotation> annotation) {
+        this.beans = beans;
+        this.bean = bean;
+        this.target = target;
+        this.method = method;
+        this.annotation = annotation;
+    }
+
+    /** Its name in log lines and messages. */
+    public String name() {
+        return method.getDeclaringClass().getSimpleName() + "." + method.getName() + " of bean '" + bean + "'";
+    }
+
+    /** The method as the class of the bean declares it. */
+    public Method method() {
+        return method;
+    }
+
+    /** Whether {@code @Async} runs it on another thread, after the call has returned. */
+    public boolean isAsync() {
+        return AsyncMethods.isAsync(beans, bean, target, method);
+    }
+
+    /** Whether its bean has a proxy with that advice; also said of a bean that is not made yet. */
+    public boolean isAdvisedBy(Class<? extends Advice> advice) {
+        Object made = beans.getSingleton(bean);
+        if (made == null || made instanceof FactoryBean) {
+            return true;
+        }
+        return made instanceof Advised proxy
+                ? Stream.of(proxy.getAdvisors()).map(Advisor::getAdvice).anyMatch(advice::isInstance)
+                : AopUtils.isAopProxy(made);
+    }
+
+    /** The types of its parameters, with type variables of the class resolved. */
+    public List<Type> parameterTypes() {
+        return SuspendFunctions.parameterTypes(method).stream()
+                .map(this::resolved)
+                .toList();
+    }
+
+    /** Whether a parameter is declared as nullable. */
+    boolean takesNull(int parameter) {
+        Parameter declared = method.getParameters()[parameter];
+        return Nullness.forParameter(declared) == Nullness.NULLABLE || HeaderParameter.isOptionalPayload(declared);
+    }
+
+    /** The header that a parameter receives; null if it is not a header parameter. */
+    @Nullable
+    HeaderParameter header(int parameter) {
+        return HeaderParameter.of(method.getParameters()[parameter], takesNull(parameter));
+    }
+
+    /** Whether the method throws if a parameter is null, as Kotlin functions do. */
+    public boolean refusesNull(int parameter) {
+        return KotlinDetector.isKotlinType(method.getDeclaringClass())
+                && Nullness.forParameter(method.getParameters()[parameter]) == Nullness.NON_NULL;
+    }
+
+    /** Its return type, with type variables of the class resolved. */
+    public Type returnType() {
+        return resolved(SuspendFunctions.returnType(method));
+    }
+
+    private Type resolved(Type declared) {
+        return DeclaredTypes.resolve(declared, target);
+    }
+
+    /**
+     * Resolves placeholders and expressions in a text of the annotation.
+     *
+     * @param what what the text is, as messages name it
+     * @param check throws {@link IllegalArgumentException} if the result is not valid
+     * @param remedy what to do if the text cannot be resolved or is not valid, as a sentence
+     * @throws InvalidMethodException if the text cannot be resolved or is not valid
+     */
+    public String resolve(String what, String text, Consumer<String> check, String remedy) {
+        try {
+            return AnnotationText.resolve(beans, text, check);
+        } catch (IllegalArgumentException | BeansException e) {
+            throw invalid("has the " + what + " '" + text + "': " + e.getMessage(), remedy, e);
+        }
+    }
+
+    /** Creates an exception for this method. The problem continues a sentence that begins with the method's name. */
+    public InvalidMethodException invalid(String problem, String remedy, @Nullable Throwable cause) {
+        return new InvalidMethodException(sentence() + " " + problem, remedy, cause);
+    }
+
+    private String sentence() {
+        return "The @" + annotation.getSimpleName() + " method " + name();
+    }
+
+    /** Returns a bean that the method needs; null if there is none. Throws {@link InvalidMethodException} if there are several. */
+    public <T> @Nullable T needs(Supplier<@Nullable T> other) {
+        return UniqueBean.neededBy(sentence(), other);
+    }
+
+    /**
+     * Prepares the method to be called.
+     *
+     * @param arguments provide the values of its parameters, in their order
+     * @throws InvalidMethodException if it cannot be called on threads of the node
+     */
+    public <M> BeanMethod<M> bind(List<MethodArgument<M>> arguments) {
+        requireScope();
+        requireAnswer();
+        requireCoroutines();
+        warnOfFinal();
+        Method invocable = invocable();
+        ReflectionUtils.makeAccessible(invocable);
+        return new BeanMethod<>(
+                name(),
+                invocable,
+                () -> beans.getBean(bean),
+                arguments,
+                ArgumentValidation.of(beans, name(), target, method));
+    }
+
+    private void warnOfFinal() {
+        if (beans.getSingleton(bean) instanceof Advised proxy
+                && !TargetInvoker.overrides(proxy.getClass(), method)
+                && ProxyAdvice.of(proxy, target, method).findAny().isPresent()) {
+            logger.atWarn()
+                    .addKeyValue("annotation", annotation.getSimpleName())
+                    .log(
+                            "{} cannot be overridden by its proxy, so it runs without a transaction or other advice:"
+                                    + " make it neither final nor package-private",
+                            name());
+        }
+    }
+
+    private void requireCoroutines() {
+        if (!KotlinDetector.isSuspendingFunction(method)) {
+            return;
+        }
+        if (!SuspendFunctions.areCallable()) {
+            throw invalid(
+                    "is a suspend function, and the libraries to call it are missing", SuspendFunctions.REMEDY, null);
+        }
+        if (ReturnType.isLater(returnType())) {
+            throw invalid(
+                    "is a suspend function that returns a " + returnType().getTypeName(),
+                    "Return the value itself.",
+                    null);
+        }
+    }
+
+    private void requireScope() {
+        String scope = BeanScope.ofOtherThreads(beans, bean);
+        if (scope != null) {
+            throw invalid(
+                    "cannot be called, because its bean has the scope '" + scope
+                            + "', which is not available on threads of the node",
+                    "Move it to a singleton bean.",
+                    null);
+        }
+    }
+
+    private void requireAnswer() {
+        if (AsyncMethods.fails(beans, bean, target, method)) {
+            throw invalid(
+                    "is @Async and returns a " + method.getReturnType().getTypeName()
+                            + ", which Spring rejects at each call",
+                    "Return void or a CompletableFuture, or remove @Async: the method is called on a thread"
+                            + " that may block.",
+                    null);
+        }
+    }
+
+    /** The method to call on the bean, which may be a proxy. */
+    private Method invocable() {
+        try {
+            Class<?> type = beans.getType(bean);
+            return type == null ? method : AopUtils.selectInvocableMethod(method, type);
+        } catch (IllegalStateException e) {
+            throw invalid(
+                    "cannot be called, because its bean is a proxy without this method",
+                    "Make it public and not static, declare it in the interface that the proxy implements, or set"
+                            + " spring.aop.proxy-target-class=true to proxy the class itself.",
+                    e);
+        }
+    }
+}

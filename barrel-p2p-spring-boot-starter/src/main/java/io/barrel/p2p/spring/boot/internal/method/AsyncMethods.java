@@ -1,0 +1,40 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import java.lang.reflect.Method;
+import java.util.concurrent.Future;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+
+/** Checks methods that Spring runs on another thread, with {@link Async}. */
+final class AsyncMethods {
+
+    private AsyncMethods() {}
+
+    /** Whether a method is asynchronous and Spring throws at each call, because its return type is neither {@code void} nor a future. */
+    static boolean fails(ConfigurableBeanFactory beans, String bean, Class<?> target, Method method) {
+        Class<?> returned = method.getReturnType();
+        boolean fits = returned == void.class || Future.class.isAssignableFrom(returned);
+        return !fits && isAsync(beans, bean, target, method);
+    }
+
+    /** Whether a method is run so. */
+    static boolean isAsync(ConfigurableBeanFactory beans, String bean, Class<?> target, Method method) {
+        if (!TargetInvoker.overrides(target, method)) {
+            return false;
+        }
+        Object made = beans.getSingleton(bean);
+        if (made != null && !(made instanceof FactoryBean)) {
+            return made instanceof Advised proxy
+                    && TargetInvoker.overrides(made.getClass(), method)
+                    && ProxyAdvice.of(proxy, target, method).anyMatch(AsyncExecutionInterceptor.class::isInstance);
+        }
+        return beans.containsBean(TaskManagementConfigUtils.ASYNC_ANNOTATION_PROCESSOR_BEAN_NAME)
+                && (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                        || AnnotatedElementUtils.hasAnnotation(target, Async.class));
+    }
+}

@@ -1,0 +1,92 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.spring.boot.method.PayloadException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A method of a bean that is called for messages or broadcasts.
+ *
+ * @param <M> the type that it is called for
+ */
+public final class BeanMethod<M> {
+
+    private final String name;
+    private final Method method;
+    private final Supplier<Object> bean;
+    private final List<MethodArgument<M>> arguments;
+    private final @Nullable ArgumentValidation validation;
+
+    /**
+     * Creates a method.
+     *
+     * @param name its name in log lines
+     * @param method the method, accessible
+     * @param bean provides the bean, at each call because beans may be lazy or have any scope
+     * @param arguments provide the values of its parameters
+     * @param validation checks the arguments; null if there is no validator
+     */
+    BeanMethod(
+            String name,
+            Method method,
+            Supplier<Object> bean,
+            List<MethodArgument<M>> arguments,
+            @Nullable ArgumentValidation validation) {
+        this.name = name;
+        this.method = method;
+        this.bean = bean;
+        this.arguments = List.copyOf(arguments);
+        this.validation = validation;
+    }
+
+    /** Its name in log lines. */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Calls the method and returns its result.
+     *
+     * @throws PayloadException if the payload cannot be converted or is not valid; the method was not called
+     * @throws InvocationTargetException with the exception that it threw, or the reason why it could not be called
+     */
+    public @Nullable Object call(M message) throws PayloadException, InvocationTargetException {
+        @Nullable Object[] values = new Object[arguments.size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = arguments.get(i).of(message);
+        }
+        try {
+            Object called = bean.get();
+            if (validation != null) {
+                validation.check(called, values);
+            }
+            return TargetInvoker.invoke(method, called, values);
+        } catch (InvocationTargetException e) {
+            if (e.getTargetException() instanceof VirtualMachineError error) {
+                throw error;
+            }
+            throw e;
+        } catch (IllegalAccessException | RuntimeException e) {
+            throw new InvocationTargetException(e);
+        }
+    }
+
+    /** As {@link #call}, but waits until a suspend function has returned. */
+    public void callAndWait(M message) throws PayloadException, InvocationTargetException {
+        if (call(message) instanceof CompletableFuture<?> later) {
+            try {
+                later.get();
+            } catch (ExecutionException e) {
+                throw new InvocationTargetException(e.getCause());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InvocationTargetException(e);
+            }
+        }
+    }
+}

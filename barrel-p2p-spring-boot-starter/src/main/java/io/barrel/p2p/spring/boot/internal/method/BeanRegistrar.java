@@ -1,0 +1,142 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.spring.boot.method.InvalidMethodException;
+import java.lang.annotation.Annotation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
+
+/**
+ * Registers the annotated beans of a context with the node. They are found and checked once all singletons exist, and registered from the
+ * start to the stop of the given phase.
+ *
+ * <p>A child context without auto-configuration has no such registrar and gets one when it has started.
+ */
+public abstract class BeanRegistrar
+        implements SmartInitializingSingleton, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
+
+    private static final Logger logger = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.method.BeanRegistrar");
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Class<? extends Annotation> annotation;
+    private final int phase;
+    private final RelatedContexts others;
+    private final List<Subscription> subscriptions = new ArrayList<>();
+    private volatile boolean running;
+    private boolean added;
+    private Set<String> leftOut = Set.of();
+
+    /**
+     * Creates a registrar.
+     *
+     * @param beans the beans that are searched
+     * @param annotation the annotation to look for, on classes or methods
+     * @param phase the phase in which to register
+     */
+    protected BeanRegistrar(ConfigurableListableBeanFactory beans, Class<? extends Annotation> annotation, int phase) {
+        this.beans = beans;
+        this.annotation = annotation;
+        this.phase = phase;
+        this.others = new RelatedContexts(this, beans, annotation);
+    }
+
+    /**
+     * Checks a bean that may have the annotation.
+     *
+     * @param bean its name
+     * @param type its class behind its proxies
+     * @throws InvalidMethodException if the bean or one of its methods does not fit the annotation
+     */
+    protected abstract void look(String bean, Class<?> type);
+
+    /** What the beans offer. */
+    protected abstract List<Registration> registrations();
+
+    /** Creates the same registrar for the beans of a child context. */
+    protected abstract BeanRegistrar of(ConfigurableApplicationContext child);
+
+    /** Makes this the registrar of a child context without auto-configuration. The child must start even if some annotations have no effect in it. */
+    void leaveOut(Set<String> names) {
+        added = true;
+        leftOut = names;
+    }
+
+    /** Checks all beans. Throws {@link InvalidMethodException} if one does not fit its annotation. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        new AnnotatedBeans(beans, annotation).forEachCandidate((bean, type) -> {
+            if (!leftOut.contains(bean)) {
+                look(bean, type);
+            }
+        });
+        if (!added) {
+            others.warnOfParent();
+        }
+    }
+
+    /** Called when this context or a child context has started. */
+    @Override
+    public void onApplicationEvent(ContextRefreshedEvent event) {
+        if (event.getApplicationContext() instanceof ConfigurableApplicationContext context) {
+            others.addTo(context);
+        }
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        try {
+            registrations().forEach(this::begin);
+        } catch (RuntimeException e) {
+            stop();
+            throw e;
+        }
+    }
+
+    private void begin(Registration registration) {
+        try {
+            subscriptions.add(registration.begin().get());
+        } catch (IllegalStateException e) {
+            if (!added) {
+                throw new InvalidMethodException(
+                        registration.name() + " cannot be called, because its address or name is taken: "
+                                + e.getMessage(),
+                        "Remove one of the two, or give it another name. The other may be in a parent context.",
+                        e);
+            }
+            logger.atWarn()
+                    .addKeyValue("annotation", annotation.getSimpleName())
+                    .log(
+                            "@{} has no effect on {} of a child context: {}",
+                            annotation.getSimpleName(),
+                            registration.name(),
+                            e.getMessage());
+        }
+    }
+
+    @Override
+    public void stop() {
+        subscriptions.forEach(Subscription::close);
+        subscriptions.clear();
+        running = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public int getPhase() {
+        return phase;
+    }
+}

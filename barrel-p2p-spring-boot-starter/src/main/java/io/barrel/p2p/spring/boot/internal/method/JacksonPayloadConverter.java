@@ -1,0 +1,83 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.spring.boot.method.PayloadConverter;
+import io.barrel.p2p.spring.boot.method.PayloadWriter;
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.function.SingletonSupplier;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Reads and writes payloads as JSON, with the settings of a mapper. Payloads may come from another release of the application, so some
+ * differences are never an error, even if the mapper is configured otherwise: unknown members are ignored, missing ones are null, zero or
+ * false, and unknown enum values and subtypes are null, or left out of arrays, collections and maps.
+ */
+public final class JacksonPayloadConverter implements PayloadConverter, PayloadWriter {
+
+    private final JsonMapper mapper;
+    private final SingletonSupplier<JsonMapper> leavingOut;
+    private final SingletonSupplier<JsonMapper> tellingSubtypes;
+    private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
+    private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
+
+    /** Creates a converter that uses the given mapper. */
+    public JacksonPayloadConverter(JsonMapper mapper) {
+        this.mapper = mapper;
+        this.leavingOut = SingletonSupplier.of(() -> UnknownValues.leftOutBy(mapper));
+        this.tellingSubtypes = SingletonSupplier.of(() -> ErasedTypes.toldBy(mapper));
+    }
+
+    @Override
+    public @Nullable Object convert(ByteBuffer payload, Type type) {
+        return readers.computeIfAbsent(type, this::reader).read(payload);
+    }
+
+    /** As {@link #convert}, for one of several values: returns null where {@code convert} would refuse the payload because its value is unknown. */
+    public @Nullable Object convertPart(ByteBuffer part, Type type) {
+        return readers.computeIfAbsent(type, this::reader).readPart(part);
+    }
+
+    /** As {@link #convert}, but an unknown enum value or subtype is an error. */
+    public @Nullable Object convertStrictly(ByteBuffer payload, Type type) {
+        return readers.computeIfAbsent(type, this::reader).readStrictly(payload);
+    }
+
+    private JsonPayloadReader reader(Type type) {
+        return new JsonPayloadReader(mapper, leavingOut, mapper.constructType(type));
+    }
+
+    /**
+     * Writes a collection by the declared type of its elements and any other value by its class, as Spring's own converters do. Settings
+     * with which the mapper could not read its own output are ignored.
+     */
+    @Override
+    public ByteBuffer write(@Nullable Object value, Type type) {
+        Type written = value == null || isContainer(type) ? type : value.getClass();
+        return ByteBuffer.wrap(writers.computeIfAbsent(written, this::writer).writeValueAsBytes(value));
+    }
+
+    private boolean isContainer(Type type) {
+        return mapper.constructType(type).isContainerType();
+    }
+
+    private ObjectWriter writer(Type type) {
+        JsonMapper telling = ErasedTypes.isErased(type) ? tellingSubtypes.obtain() : mapper;
+        JavaType declared = mapper.constructType(type);
+        ObjectWriter writer = (declared.isContainerType() ? telling.writerFor(declared) : telling.writer())
+                .withFeatures(JsonWriteFeature.QUOTE_PROPERTY_NAMES, JsonWriteFeature.WRITE_NAN_AS_STRINGS);
+        if (!JsonPayloadReader.expectsRootNames(mapper)) {
+            writer = writer.without(SerializationFeature.WRAP_ROOT_VALUE);
+        }
+        return mapper.isEnabled(EnumFeature.READ_ENUM_KEYS_USING_INDEX)
+                ? writer
+                : writer.without(EnumFeature.WRITE_ENUM_KEYS_USING_INDEX);
+    }
+}

@@ -1,0 +1,130 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.spring.boot.method.PayloadException;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.MDC;
+
+/** Calls methods to answer messages. If a call fails, this is logged, and the reply fails with the same exception. */
+public final class MessageResponder {
+
+    /** The empty reply. */
+    public static final ByteBuffer EMPTY = ByteBuffer.allocate(0).asReadOnlyBuffer();
+
+    private final Logger logger;
+
+    /** Creates answers that log failures to the given logger. */
+    public MessageResponder(Logger logger) {
+        this.logger = logger;
+    }
+
+    /**
+     * Calls a method for a message.
+     *
+     * @param called the object that the method is called for: the message, or what was read from it
+     * @param reply writes the method's result as the reply
+     * @return completes with the reply, or fails; never null. This method does not throw
+     */
+    public <M> CompletionStage<ByteBuffer> answer(Message message, BeanMethod<M> method, M called, ReplyWriter reply) {
+        Object returned;
+        try {
+            returned = method.call(called);
+        } catch (PayloadException e) {
+            return refuse(message, method.name(), e);
+        } catch (InvocationTargetException e) {
+            failed(message, method.name(), e.getTargetException());
+            return CompletableFuture.failedStage(e.getTargetException());
+        } catch (Error e) {
+            // Such as a stack overflow. It must not end the thread, which has more messages of this sender to handle.
+            failed(message, method.name(), e);
+            return CompletableFuture.failedStage(e);
+        }
+        Answer answer = new Answer(message, method.name(), reply, new CompletableFuture<>(), MDC.getCopyOfContextMap());
+        if (returned instanceof CompletionStage<?> stage) {
+            stage.whenComplete((value, failure) -> complete(answer, value, failure));
+        } else {
+            complete(answer, returned, null);
+        }
+        return answer.result();
+    }
+
+    /** Completes the answer in any case. Otherwise the sender would wait until its timeout. */
+    private void complete(Answer answer, @Nullable Object value, @Nullable Throwable failure) {
+        Throwable reason = failure;
+        if (reason instanceof CompletionException && reason.getCause() != null) {
+            reason = reason.getCause();
+        }
+        if (reason == null) {
+            try {
+                answer.result()
+                        .complete(answer.message().wantsReply() ? answer.reply().of(value) : EMPTY);
+                return;
+            } catch (IOException | RuntimeException | Error e) {
+                reason = e;
+            }
+        }
+        logLater(answer, reason);
+        answer.result().completeExceptionally(reason);
+    }
+
+    /**
+     * Answers a message that cannot be read.
+     *
+     * @param taker name of the method or bean that cannot accept it
+     */
+    public CompletionStage<ByteBuffer> refuse(Message message, String taker, PayloadException failure) {
+        logger.atWarn()
+                .addKeyValue("address", message.address())
+                .addKeyValue("peer", message.from())
+                .log(
+                        "Refused a message to {} from {} that {} cannot accept: {}",
+                        message.address(),
+                        message.from(),
+                        taker,
+                        failure.getMessage());
+        logger.debug("Why it cannot be accepted", failure);
+        return CompletableFuture.failedStage(failure);
+    }
+
+    /** Logs with the MDC of the method's call, such as its trace, because this may be another thread. */
+    private void logLater(Answer answer, Throwable failure) {
+        Map<String, String> ofThread = MDC.getCopyOfContextMap();
+        setContext(answer.context());
+        try {
+            failed(answer.message(), answer.method(), failure);
+        } finally {
+            setContext(ofThread);
+        }
+    }
+
+    private static void setContext(@Nullable Map<String, String> context) {
+        if (context == null) {
+            MDC.clear();
+        } else {
+            MDC.setContextMap(context);
+        }
+    }
+
+    private void failed(Message message, String method, Throwable failure) {
+        logger.atError()
+                .addKeyValue("address", message.address())
+                .addKeyValue("peer", message.from())
+                .setCause(failure)
+                .log("{} failed for a message to {}", method, message.address());
+    }
+
+    private record Answer(
+            Message message,
+            String method,
+            ReplyWriter reply,
+            CompletableFuture<ByteBuffer> result,
+            @Nullable Map<String, String> context) {}
+}

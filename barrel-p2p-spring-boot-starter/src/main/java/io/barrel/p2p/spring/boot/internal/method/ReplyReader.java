@@ -1,0 +1,69 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads the reply to a request.
+ *
+ * @param <T> the type as which it is read
+ */
+@FunctionalInterface
+public interface ReplyReader<T> {
+
+    /** Reads a reply. */
+    @Nullable
+    T read(ByteBuffer reply) throws Exception;
+
+    /**
+     * Reads a reply when it arrives.
+     *
+     * @return completes with the result, or fails if the request fails or reading throws. Cancelling it cancels the request
+     */
+    static <T> CompletableFuture<@Nullable T> from(CompletionStage<ByteBuffer> request, ReplyReader<T> reading) {
+        return from(request, reading, UnaryOperator.identity());
+    }
+
+    /**
+     * As above, but translates the failure of the request.
+     *
+     * @param failing translates the failure of the request into that of the result
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
+    static <T> CompletableFuture<@Nullable T> from(
+            CompletionStage<ByteBuffer> request, ReplyReader<T> reading, UnaryOperator<Throwable> failing) {
+        // Of the class of the request, which decides what happens when somebody waits for it.
+        CompletableFuture<@Nullable T> result = request.toCompletableFuture().newIncompleteFuture();
+        request.whenComplete((reply, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failing.apply(cause(failure)));
+                return;
+            }
+            try {
+                result.complete(reading.read(reply));
+            } catch (Exception | Error e) {
+                // The future must complete in any case.
+                result.completeExceptionally(e);
+            }
+        });
+        result.whenComplete((value, failure) -> {
+            if (result.isCancelled()) {
+                request.toCompletableFuture().cancel(true);
+            }
+        });
+        return result;
+    }
+
+    /** The failure without the {@code CompletionException} that a dependent stage adds. */
+    static Throwable cause(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause != null && (failure instanceof CompletionException || failure instanceof ExecutionException)
+                ? cause
+                : failure;
+    }
+}

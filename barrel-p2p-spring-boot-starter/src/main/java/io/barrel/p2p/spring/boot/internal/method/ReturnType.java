@@ -1,0 +1,45 @@
+package io.barrel.p2p.spring.boot.internal.method;
+
+import java.lang.reflect.Type;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
+
+/**
+ * The return type of a method.
+ *
+ * @param type type of the value, or of the result of the stage
+ * @param later whether the method returns a {@link CompletionStage} of the type
+ */
+public record ReturnType(Type type, boolean later) {
+
+    /** Reads a declared return type. */
+    public static ReturnType of(Type declared) {
+        ResolvableType returned = ResolvableType.forType(declared);
+        boolean later = CompletionStage.class.isAssignableFrom(returned.toClass());
+        return new ReturnType(type(later ? returned.as(CompletionStage.class).getGeneric() : returned), later);
+    }
+
+    /** The complete type: in a {@code CompletableFuture<T>} the variable may stand for a list with an element type. */
+    private static Type type(ResolvableType value) {
+        Class<?> type = value.toClass();
+        ResolvableType[] generics = value.getGenerics();
+        return value.getType() instanceof Class || type.isArray() || generics.length == 0
+                ? type
+                : ResolvableType.forClassWithGenerics(type, generics).getType();
+    }
+
+    /** Whether the value is itself a future or the like, which cannot be sent. */
+    public boolean isNeverThere() {
+        return isLater(type);
+    }
+
+    /** Whether a type is a future or the like, whose value is only available later. */
+    public static boolean isLater(Type type) {
+        Class<?> raw = ResolvableType.forType(type).toClass();
+        return CompletionStage.class.isAssignableFrom(raw)
+                || Future.class.isAssignableFrom(raw)
+                || ReactiveAdapterRegistry.getSharedInstance().getAdapter(raw) != null;
+    }
+}

@@ -1,0 +1,86 @@
+package io.barrel.p2p.spring.boot.internal.support;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Does something after the commit of a transaction. Used by one thread until the transaction has ended. */
+final class AfterCommitSynchronization<T> implements TransactionSynchronization {
+
+    private final String what;
+    private final Supplier<CompletionStage<T>> action;
+    private final Consumer<Throwable> failed;
+    private final CompletableFuture<T> result = new CompletableFuture<>();
+
+    /** Savepoints that were created after this was registered. A rollback to one of them does not cancel the action. */
+    private final Set<Object> laterSavepoints = Collections.newSetFromMap(new IdentityHashMap<>(2));
+
+    private boolean rolledBack;
+
+    private AfterCommitSynchronization(String what, Supplier<CompletionStage<T>> action, Consumer<Throwable> failed) {
+        this.what = what;
+        this.action = action;
+        this.failed = failed;
+    }
+
+    static boolean isInTransaction() {
+        return TransactionSynchronizationManager.isSynchronizationActive()
+                && TransactionSynchronizationManager.isActualTransactionActive();
+    }
+
+    /** As {@link Transactions#afterCommit}, for a thread that is in a transaction. */
+    static <T> CompletionStage<T> register(
+            String what, Supplier<CompletionStage<T>> action, Consumer<Throwable> failed) {
+        AfterCommitSynchronization<T> later = new AfterCommitSynchronization<>(what, action, failed);
+        TransactionSynchronizationManager.registerSynchronization(later);
+        return later.result;
+    }
+
+    @Override
+    public void savepoint(Object savepoint) {
+        laterSavepoints.add(savepoint);
+    }
+
+    @Override
+    public void savepointRollback(Object savepoint) {
+        rolledBack |= !laterSavepoints.contains(savepoint);
+    }
+
+    /** Not in {@code afterCommit()}, which is not called if this was registered in the {@code afterCommit()} of another synchronization. */
+    @Override
+    public void afterCompletion(int status) {
+        if (rolledBack || status == STATUS_ROLLED_BACK) {
+            result.completeExceptionally(
+                    new CancellationException("Did not " + what + ": the transaction was rolled back"));
+        } else if (status != STATUS_COMMITTED) {
+            result.completeExceptionally(new CancellationException(
+                    "Did not " + what + ": it is not known whether the transaction was committed"));
+        } else if (!result.isDone()) {
+            begin();
+        }
+    }
+
+    private void begin() {
+        CompletionStage<T> begun;
+        try {
+            begun = action.get();
+        } catch (RuntimeException e) {
+            begun = CompletableFuture.failedStage(e);
+        }
+        begun.whenComplete((value, failure) -> {
+            if (failure == null) {
+                result.complete(value);
+            } else {
+                failed.accept(failure);
+                result.completeExceptionally(failure);
+            }
+        });
+    }
+}

@@ -1,0 +1,42 @@
+package io.barrel.p2p.spring.boot.internal.support;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.springframework.util.ClassUtils;
+
+/** The transaction of the current thread. Works without spring-tx on the class path: then there is none. */
+public final class Transactions {
+
+    private static final boolean PRESENT = ClassUtils.isPresent(
+            "org.springframework.transaction.support.TransactionSynchronization", Transactions.class.getClassLoader());
+
+    private final Logger logger;
+
+    /** Creates it for a caller that logs failures after a commit to the given logger. */
+    public Transactions(Logger logger) {
+        this.logger = logger;
+    }
+
+    /** Whether the current thread is in a transaction. */
+    public static boolean isActive() {
+        return PRESENT && AfterCommitSynchronization.isInTransaction();
+    }
+
+    /**
+     * Does something after the commit of the current thread's transaction, or at once if there is none.
+     *
+     * @param what what is done, as messages name it, such as {@code publish to news}
+     * @return the result of the action; fails with {@link java.util.concurrent.CancellationException} if there is no commit
+     */
+    public <T> CompletionStage<T> afterCommit(String what, Supplier<CompletionStage<T>> action) {
+        return isActive()
+                ? AfterCommitSynchronization.register(what, action, failure -> failed(what, failure))
+                : action.get();
+    }
+
+    /** Logged, because it is too late for a rollback and most callers do not look at the result. */
+    private void failed(String what, Throwable failure) {
+        logger.atWarn().setCause(failure).log("The transaction was committed, but this node could not {}", what);
+    }
+}

@@ -1,0 +1,164 @@
+package io.barrel.p2p.spring.boot.leader;
+
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The elections in which this node takes part for {@link LeaderOnly} methods, and the running calls of these methods.
+ * Any thread.
+ */
+final class LeaderOnlyExecutor implements Drainable {
+
+    private final Supplier<LeaderElection> leaders;
+    private final Supplier<Stream<Candidacy>> given;
+    private final List<Candidacy> candidacies = new CopyOnWriteArrayList<>();
+    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private final ElectionWait wait;
+    private volatile @Nullable CompletableFuture<Void> finished;
+
+    /**
+     * Creates an object that takes part in no election yet.
+     *
+     * @param given the candidacies of the application, whose options apply to their elections
+     */
+    LeaderOnlyExecutor(Supplier<LeaderElection> leaders, Supplier<Stream<Candidacy>> given, ElectionWait wait) {
+        this.wait = wait;
+        this.leaders = leaders;
+        this.given = given;
+    }
+
+    /**
+     * Takes part in an election until the result is closed.
+     *
+     * @throws IllegalArgumentException if the node already takes part with options other than the defaults
+     */
+    Subscription enter(String election) {
+        finished = null;
+        wait.start();
+        Candidacy own = given.get()
+                .filter(candidacy -> candidacy.election().equals(election))
+                .findFirst()
+                .orElse(null);
+        Candidacy candidacy = own == null ? leaders.get().campaign(election) : own;
+        Subscription listening = candidacy.listen(leadership -> interruptFormer());
+        candidacies.add(candidacy);
+        return () -> {
+            candidacies.remove(candidacy);
+            listening.close();
+            if (own == null) {
+                candidacy.close();
+            }
+        };
+    }
+
+    /**
+     * Calls a method if this node leads, after waiting for the election if nobody does. Returns its result, or an empty
+     * one if the method did not run.
+     */
+    @Nullable
+    Object call(LeaderOnlyMethod method, MethodInvocation invocation) throws Throwable {
+        Leadership leadership = leadership(method);
+        if (leadership == null) {
+            return method.nothing();
+        }
+        Call call = new Call(leadership, method.interrupt());
+        calls.add(call);
+        try {
+            boolean begins = finished == null || CurrentLeadership.isOf(method.election());
+            return begins && leadership.isHeld() ? CurrentLeadership.proceed(leadership, invocation) : method.nothing();
+        } finally {
+            call.end();
+            calls.remove(call);
+            completeIfIdle();
+        }
+    }
+
+    private @Nullable Leadership leadership(LeaderOnlyMethod method) {
+        boolean stopping = finished != null;
+        Candidacy candidacy = candidacy(method.election());
+        if (candidacy == null) {
+            if (!stopping) {
+                wait.notStarted(method);
+            }
+            return null;
+        }
+        Leadership leadership = candidacy.leadership().orElse(null);
+        if (leadership != null || stopping) {
+            wait.led(method);
+            return leadership;
+        }
+        return wait.await(method, candidacy) ? candidacy.leadership().orElse(null) : null;
+    }
+
+    private @Nullable Candidacy candidacy(String election) {
+        for (Candidacy candidacy : candidacies) {
+            if (candidacy.election().equals(election)) {
+                return candidacy;
+            }
+        }
+        return null;
+    }
+
+    private void interruptFormer() {
+        calls.forEach(Call::interruptIfLost);
+    }
+
+    @Override
+    public CompletionStage<Void> finish() {
+        CompletableFuture<Void> all = new CompletableFuture<>();
+        finished = all;
+        wait.stop();
+        completeIfIdle();
+        return all;
+    }
+
+    private void completeIfIdle() {
+        CompletableFuture<Void> all = finished;
+        if (all != null && calls.isEmpty()) {
+            all.complete(null);
+        }
+    }
+
+    /** A running call. */
+    private static final class Call {
+
+        private final Leadership leadership;
+        private final boolean interrupt;
+        private @Nullable Thread thread = Thread.currentThread();
+        private boolean interrupted;
+
+        Call(Leadership leadership, boolean interrupt) {
+            this.leadership = leadership;
+            this.interrupt = interrupt;
+        }
+
+        synchronized void interruptIfLost() {
+            if (interrupt && thread != null && !interrupted && !leadership.isHeld()) {
+                interrupted = true;
+                thread.interrupt();
+            }
+        }
+
+        /** Clears the interruption, because the thread continues with other work. */
+        @SuppressWarnings("ResultOfMethodCallIgnored")
+        synchronized void end() {
+            thread = null;
+            if (interrupted) {
+                Thread.interrupted();
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.barrel.p2p.spring.boot.messaging;
+
+import io.barrel.p2p.messaging.MessagingException;
+import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+
+/** Sends a request to each of several members, with a limited number in progress at the same time. */
+final class ScatterGather<T> {
+
+    /** Each request may need its own link, and its reply may have 1 MB. */
+    static final int AT_ONCE = 64;
+
+    private final String address;
+    private final BiFunction<NodeId, Duration, CompletableFuture<T>> request;
+    private final Duration timeout;
+    private final long deadlineNanos;
+    private final Queue<NodeId> left;
+    private final AtomicInteger unanswered;
+    private final AtomicInteger due = new AtomicInteger();
+    private final Map<NodeId, CompletableFuture<T>> underWay = new ConcurrentHashMap<>();
+    private final Queue<MemberReply<T>> replies = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<List<MemberReply<T>>> result = new CompletableFuture<>();
+
+    /**
+     * Creates a request.
+     *
+     * @param request asks one member, within the given time
+     * @param timeout how long all may take together
+     */
+    ScatterGather(
+            String address,
+            Collection<NodeId> members,
+            Duration timeout,
+            BiFunction<NodeId, Duration, CompletableFuture<T>> request) {
+        this.address = address;
+        this.request = request;
+        this.timeout = timeout;
+        this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+        this.left = new ConcurrentLinkedQueue<>(members);
+        this.unanswered = new AtomicInteger(members.size());
+    }
+
+    /** Asks the members. Completes with the result of each, by name. */
+    @SuppressWarnings("FutureReturnValueIgnored") // cancelling does not fail
+    CompletableFuture<List<MemberReply<T>>> start() {
+        if (left.isEmpty()) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        result.whenComplete((all, failure) -> {
+            if (result.isCancelled()) {
+                left.clear();
+                underWay.values().forEach(asked -> asked.cancel(true));
+            }
+        });
+        for (int i = 0; i < AT_ONCE; i++) {
+            askNext();
+        }
+        return result;
+    }
+
+    /** In a loop, rather than in the callback of the previous request: requests that fail at once could overflow the stack. */
+    private void askNext() {
+        if (due.getAndIncrement() > 0) {
+            return;
+        }
+        do {
+            NodeId node = left.poll();
+            if (node != null) {
+                ask(node);
+            }
+        } while (due.decrementAndGet() > 0);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback does not fail
+    private void ask(NodeId node) {
+        CompletableFuture<T> asked = request(node);
+        underWay.put(node, asked);
+        if (result.isCancelled()) {
+            asked.cancel(true);
+        }
+        asked.whenComplete((value, failure) -> {
+            underWay.remove(node, asked);
+            replies.add(new MemberReply<>(node, value, failure));
+            if (unanswered.decrementAndGet() == 0) {
+                result.complete(replies.stream()
+                        .sorted(Comparator.comparing(MemberReply::node))
+                        .toList());
+            } else {
+                askNext();
+            }
+        });
+    }
+
+    private CompletableFuture<T> request(NodeId node) {
+        long remaining = (deadlineNanos - System.nanoTime()) / 1_000_000;
+        if (remaining > 0) {
+            try {
+                return request.apply(node, Duration.ofMillis(remaining));
+            } catch (RuntimeException e) {
+                // Not thrown, so that the other members are still asked.
+                return CompletableFuture.failedFuture(e);
+            }
+        }
+        return CompletableFuture.failedFuture(new MessagingException(
+                MessagingFailure.TIMEOUT,
+                node,
+                address,
+                "The request to " + address + " of " + node + " was not sent: the " + timeout.toMillis()
+                        + " ms for all members were over before its turn; use a longer timeout"));
+    }
+}

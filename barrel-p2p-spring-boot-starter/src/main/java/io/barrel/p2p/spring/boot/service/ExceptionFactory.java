@@ -1,0 +1,155 @@
+package io.barrel.p2p.spring.boot.service;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
+import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Creates an exception from the data that another node sent, with the constructor or {@link JsonCreator} method that uses most of it. A
+ * parameter gets the property of the same name, the message, or the cause.
+ */
+final class ExceptionFactory {
+
+    private static final Logger logger = LoggerFactory.getLogger(P2pClients.class);
+    private static final ByteBuffer NULL = ByteBuffer.wrap("null".getBytes(StandardCharsets.US_ASCII));
+
+    private final Class<?> type;
+    private final JacksonPayloadConverter values;
+    private final Map<String, ExceptionProperty> properties = new HashMap<>();
+
+    ExceptionFactory(Class<?> type, JacksonPayloadConverter values) {
+        this.type = type;
+        this.values = values;
+        ExceptionProperty.of(type).forEach(property -> properties.putIfAbsent(property.name(), property));
+    }
+
+    /**
+     * A way to create the exception.
+     *
+     * @param arguments the values of its parameters
+     * @param told how many of them were sent
+     * @param guessed whether a parameter gets the message only because no property fits
+     */
+    private record Way(Executable creator, List<@Nullable Object> arguments, int told, boolean guessed) {}
+
+    /** Creates the exception. If it has no cause, this is the failure of the call. Returns null if the exception cannot be created. */
+    @Nullable
+    Throwable make(ExceptionEnvelope envelope, Throwable cause) {
+        return creators()
+                .flatMap(creator -> Stream.ofNullable(way(creator, envelope, cause)))
+                .sorted(Comparator.comparingInt(Way::told).reversed())
+                .flatMap(way -> Stream.ofNullable(make(way, envelope, cause)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private Stream<Executable> creators() {
+        List<Executable> all = new ArrayList<>(List.of(type.getDeclaredConstructors()));
+        Stream.of(type.getDeclaredMethods())
+                .filter(method -> Modifier.isStatic(method.getModifiers()))
+                .filter(method -> type.isAssignableFrom(method.getReturnType()))
+                .filter(method -> method.isAnnotationPresent(JsonCreator.class))
+                .forEach(all::add);
+        all.removeIf(Executable::isSynthetic);
+        List<Executable> marked = all.stream()
+                .filter(creator -> creator.isAnnotationPresent(JsonCreator.class))
+                .toList();
+        return (marked.isEmpty() ? all : marked).stream();
+    }
+
+    private @Nullable Way way(Executable creator, ExceptionEnvelope envelope, Throwable cause) {
+        Parameter[] parameters = creator.getParameters();
+        @Nullable Object[] arguments = new Object[parameters.length];
+        int told = 0;
+        boolean guessed = false;
+        for (int i = 0; i < parameters.length; i++) {
+            Parameter parameter = parameters[i];
+            String given = ExceptionProperty.name(parameter);
+            String name = given.isEmpty() ? parameter.getName() : given;
+            ByteBuffer value = envelope.properties().get(name);
+            if (value != null || properties.containsKey(name)) {
+                // A property that the other node does not have is null, zero or false, as in any payload.
+                arguments[i] = read(value, parameter.getParameterizedType());
+                told += value == null ? 0 : 1;
+            } else if (parameter.getType().isInstance(cause)) {
+                arguments[i] = cause;
+            } else if (parameter.getType() == String.class && !guessed) {
+                arguments[i] = envelope.message();
+                guessed = true;
+                told++;
+            } else {
+                return null;
+            }
+        }
+        return new Way(creator, Arrays.asList(arguments), told, guessed);
+    }
+
+    private @Nullable Object read(@Nullable ByteBuffer told, Type as) {
+        ByteBuffer value = told == null ? NULL : told;
+        if (!(as instanceof Class<?> raw) || !raw.isPrimitive()) {
+            return values.convertPart(value.duplicate(), as);
+        }
+        Object number = values.convertPart(value.duplicate(), ClassUtils.resolvePrimitiveIfNecessary(raw));
+        return number == null ? Array.get(Array.newInstance(raw, 1), 0) : number;
+    }
+
+    private @Nullable Throwable make(Way way, ExceptionEnvelope envelope, Throwable cause) {
+        Throwable made;
+        try {
+            made = Objects.requireNonNull(call(way));
+            for (ExceptionProperty property : properties.values()) {
+                ByteBuffer value = envelope.properties().get(property.name());
+                if (value != null && !Modifier.isFinal(property.field().getModifiers())) {
+                    property.set(made, read(value, property.field().getGenericType()));
+                }
+            }
+            if ((way.guessed() || way.told() == 0) && !Objects.equals(made.getMessage(), envelope.message())) {
+                return null;
+            }
+        } catch (ReflectiveOperationException | RuntimeException e) {
+            logger.debug("{} cannot be created with {}", type.getName(), way.creator(), ConversionFailures.redact(e));
+            return null;
+        }
+        if (made.getCause() == null) {
+            try {
+                made.initCause(cause);
+            } catch (IllegalStateException e) {
+                // It was created with an explicit null as its cause.
+                made.addSuppressed(cause);
+            }
+        }
+        return made;
+    }
+
+    private static @Nullable Throwable call(Way way) throws ReflectiveOperationException {
+        if (way.creator() instanceof Constructor<?> constructor) {
+            ReflectionUtils.makeAccessible(constructor);
+            return (Throwable) constructor.newInstance(way.arguments().toArray());
+        }
+        Method method = (Method) way.creator();
+        ReflectionUtils.makeAccessible(method);
+        return (Throwable) method.invoke(null, way.arguments().toArray());
+    }
+}

@@ -1,0 +1,200 @@
+package io.barrel.p2p.spring.boot.actuate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.Mockito.when;
+
+import io.barrel.p2p.engine.JoinAttempts;
+import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.spring.boot.MockNode;
+import io.barrel.p2p.spring.boot.actuate.HealthProperties.Isolated;
+import io.barrel.p2p.store.StoreContent;
+import io.barrel.p2p.store.StoreStatus;
+import io.barrel.p2p.store.SyncState;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.health.contributor.Health;
+
+class P2pHealthIndicatorTests {
+
+    /** The node has one active peer. */
+    @ParameterizedTest
+    @CsvSource({
+        "JOINED,   0, UP",
+        "JOINED,   1, UP",
+        "JOINED,   2, OUT_OF_SERVICE",
+        "ALONE,    0, UP",
+        "JOINING,  0, UNKNOWN",
+        "JOINING,  1, OUT_OF_SERVICE",
+        "ISOLATED, 0, DOWN",
+        "LEFT,     0, OUT_OF_SERVICE"
+    })
+    void statusFollowsStateAndMinimum(NodeState state, int minimumPeers, String status) {
+        assertThat(health(MockNode.in(state), minimumPeers).getStatus().getCode())
+                .isEqualTo(status);
+    }
+
+    @Test
+    void nodeThatAllContactsRefuseIsOutOfServiceAndSaysWhy() {
+        JoinAttempts silent = new JoinAttempts(2, 0, Map.of("a@h at h:1", "nothing answered"));
+        JoinAttempts refused = new JoinAttempts(2, 1, Map.of("a@h at h:1", "it refuses this node"));
+
+        assertThat(health(MockNode.joining(silent), 0).getStatus().getCode()).isEqualTo("UNKNOWN");
+        assertThat(health(MockNode.joining(refused), 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
+        assertThat(health(MockNode.joining(refused), 0).getDetails()).containsEntry("contacts", refused.reasons());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JOINING, 0, UP", "JOINING, 2, UP", "ALONE, 2, UP", "JOINED, 2, UP", "JOINED, 3, OUT_OF_SERVICE"})
+    void peerThatLeftInOrderCountsTowardsTheMinimum(NodeState state, int minimumPeers, String status) {
+        MockNode mock = MockNode.in(state);
+        mock.departedPeers = 1;
+
+        assertThat(health(mock, minimumPeers).getStatus().getCode()).isEqualTo(status);
+        assertThat(health(mock, minimumPeers).getDetails()).containsEntry("departedPeers", 1);
+    }
+
+    @Test
+    void nodeWhosePeersLeftStaysUpWhenTheirSuccessorRefusesIt() {
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        mock.departedPeers = 1;
+
+        assertThat(health(mock, 1).getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void nodeThatServedAloneStaysInServiceWhenANewcomerRefusesIt() {
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 1, Map.of("a@h at h:1", "it refuses this node")));
+        P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
+        mock.become(NodeState.ALONE);
+        indicator.ready();
+
+        mock.become(NodeState.JOINING);
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+
+        StoreStatus damaged = new StoreStatus();
+        damaged.opened(new StoreContent(Map.of(), Path.of("damaged-1")), 0, 0);
+        when(mock.node.store()).thenReturn(damaged);
+        mock.sync.state = SyncState.WAITING;
+        mock.catchingUp = true;
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
+    }
+
+    @Test
+    void newNodeThatHasJoinedOnlyOtherRefusedOnesIsOutOfService() {
+        MockNode mock = MockNode.in(NodeState.JOINED);
+        mock.attempts = new JoinAttempts(3, 3, Map.of("a@h at h:1", "it refuses this node"));
+
+        assertThat(health(mock, 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISOLATED, UP", "JOINING, OUT_OF_SERVICE", "LEFT, OUT_OF_SERVICE"})
+    void isolatedUpKeepsOnlyAnIsolatedNodeInService(NodeState state, String status) {
+        Health health = indicator(MockNode.in(state), 2, Isolated.UP).health();
+
+        assertThat(health.getStatus().getCode()).isEqualTo(status);
+    }
+
+    @Test
+    void nodeThatLearnsWhatTheClusterOffersIsOutOfService() {
+        MockNode mock = MockNode.in(NodeState.JOINED);
+        mock.catchingUp = true;
+        assertThat(health(mock, 0).getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
+        assertThat(health(mock, 0).getDetails()).containsEntry("catchingUp", true);
+
+        mock.catchingUp = false;
+        assertThat(health(mock, 0).getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, UP", "false, OUT_OF_SERVICE"})
+    void nodeThatServedWhileItsContactsWereSilentStaysInServiceWhenItIsJoined(boolean served, String status) {
+        MockNode mock = MockNode.joining(new JoinAttempts(1, 0, Map.of("a@h at h:1", "nothing answered")));
+        P2pHealthIndicator indicator = indicator(mock, 0, Isolated.DOWN);
+        mock.catchingUp = !served;
+        indicator.ready();
+
+        mock.catchingUp = true;
+        mock.become(NodeState.JOINED);
+
+        assertThat(indicator.health().getStatus().getCode()).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JOINING, DOWN", "JOINED, UP", "ALONE, UP"})
+    void nodeWhoseFileWasDamagedIsDownUntilItHasTheRestFromOthers(NodeState state, String status) {
+        StoreStatus store = new StoreStatus();
+        store.opened(new StoreContent(Map.of(), Path.of("damaged-1")), 0, 0);
+        MockNode mock = MockNode.in(state);
+        when(mock.node.store()).thenReturn(store);
+
+        assertThat(health(mock, 0).getStatus().getCode()).isEqualTo(status);
+        assertThat(health(mock, 0).getDetails()).containsEntry("storeDamaged", "damaged-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "WAITING,       false, true,  OUT_OF_SERVICE",
+        "SYNCHRONIZING, false, true,  OUT_OF_SERVICE",
+        "FULL,          false, true,  DOWN",
+        "SYNCHRONIZING, true,  true,  UP",
+        "FULL,          true,  true,  UP",
+        "SYNCHRONIZING, false, false, UP"
+    })
+    void onlyTheFirstSynchronizationOfAnApplicationThatNeedsItAffectsTheStatus(
+            SyncState state, boolean earlier, boolean usesState, String status) {
+        MockNode mock = MockNode.in(NodeState.JOINED);
+        mock.sync.state = state;
+        mock.sync.earlier = earlier;
+
+        Health health =
+                new P2pHealthIndicator(mock.node, new HealthProperties(0, Isolated.DOWN), () -> usesState).health();
+
+        assertThat(health.getStatus().getCode()).isEqualTo(status);
+        assertThat(String.valueOf(health.getDetails().get("sync")))
+                .contains("state=" + state.word(), "progress=0.25")
+                .endsWith(state == SyncState.FULL ? "problem=the heap is too small}" : "Z}");
+    }
+
+    @Test
+    void stoppedNodeIsOutOfService() {
+        Health health = health(new MockNode(), 0);
+
+        assertThat(health.getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");
+        assertThat(health.getDetails()).hasToString("{state=stopped}");
+    }
+
+    @Test
+    void detailsTellViewsMembersAndWhereTheDataAre() {
+        assertThat(health(MockNode.in(NodeState.JOINED), 0).getDetails())
+                .hasToString("{state=joined, activePeers=1, passivePeers=1, minimumPeers=0,"
+                        + " members={alive=1, suspect=0, dead=1, left=0},"
+                        + " sync={state=synchronized, progress=1.0, horizon=2025-12-23T03:04:05Z}, dataDir=/data}");
+    }
+
+    @Test
+    void detailsTellSinceWhenANodeIsIsolated() {
+        assertThat(health(MockNode.in(NodeState.ISOLATED), 0).getDetails())
+                .containsEntry("isolatedSince", MockNode.START.toString());
+    }
+
+    @Test
+    void negativeMinimumIsRefused() {
+        assertThatExceptionOfType(InvalidConfigurationException.class)
+                .isThrownBy(() -> indicator(new MockNode(), -1, Isolated.DOWN))
+                .withMessage("health.minimum-peers=-1 must not be negative");
+    }
+
+    private static Health health(MockNode mock, int minimumPeers) {
+        return indicator(mock, minimumPeers, Isolated.DOWN).health();
+    }
+
+    private static P2pHealthIndicator indicator(MockNode mock, int minimumPeers, Isolated isolated) {
+        return new P2pHealthIndicator(mock.node, new HealthProperties(minimumPeers, isolated), () -> true);
+    }
+}
