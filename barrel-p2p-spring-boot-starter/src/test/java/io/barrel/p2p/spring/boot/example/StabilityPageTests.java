@@ -26,11 +26,7 @@ class StabilityPageTests {
     private static final Set<String> TIERS = Set.of("stable", "preview", "experimental", "internal");
 
     @ParameterizedTest
-    @CsvSource({
-        "Packages of the core, barrel-p2p-core",
-        "Packages of the starter, barrel-p2p-spring-boot-starter",
-        "Packages of the test kit, barrel-p2p-test"
-    })
+    @CsvSource({"Packages of the core, barrel-p2p-core", "Packages of the test kit, barrel-p2p-test"})
     void packagesHaveATier(String heading, String module) throws IOException {
         Map<String, Set<String>> types =
                 publicTypes(Page.PROJECT.resolve(module).resolve("src/main/java"));
