@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the address and the metadata that a node will advertise, before it contacts others: peers would refuse bad ones. */
+/** Validates the address and metadata that a node will advertise, before it contacts peers, which would reject them. */
 final class Advertisement {
 
     private static final int MAX_HOST = 255;
 
-    /** What a pair takes in addition to its key and value. */
+    /** Encoding overhead of a key-value pair, in bytes. */
     private static final int MOST_PER_PAIR = 12;
 
     private Advertisement() {}

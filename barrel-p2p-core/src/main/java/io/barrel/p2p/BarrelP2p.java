@@ -14,6 +14,7 @@ import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.lock.Locks;
+import io.barrel.p2p.machine.InternalApi;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.membership.Views;
@@ -187,8 +188,9 @@ public final class BarrelP2p implements AutoCloseable {
         return capabilities.leaders;
     }
 
-    /** For {@link InternalApi}. */
-    Locks locks() {
+    /** The locks behind the starter's ShedLock provider. The same object over restarts. */
+    @InternalApi
+    public Locks locks() {
         return capabilities.locks;
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** Tells members who this node's neighbours are, and asks them for theirs. Any thread. */
+/** Serves requests for this node's active view, and requests those of other members. Any thread. */
 final class NeighboursClient implements Capability {
 
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "neighbours";

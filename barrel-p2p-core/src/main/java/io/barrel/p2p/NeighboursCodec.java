@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** The neighbours that a member reports, as bytes. Stateless; any thread. */
+/** Encodes and decodes the active view that a member reports. Stateless; any thread. */
 final class NeighboursCodec {
 
     /** The largest active view that may be configured. */

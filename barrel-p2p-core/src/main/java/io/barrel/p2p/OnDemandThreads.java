@@ -67,7 +67,10 @@ final class OnDemandThreads extends AbstractExecutorService {
         }
     }
 
-    /** Runs a task and then those that wait. What one of them throws goes to the handler of the thread, and the others still run. */
+    /**
+     * Runs a task and then the queued ones. A failure goes to the thread's uncaught exception handler, and the others
+     * still run.
+     */
     private void runFrom(Runnable first) {
         for (Runnable task = first; task != null; task = next()) {
             try {
@@ -81,7 +84,7 @@ final class OnDemandThreads extends AbstractExecutorService {
 
     private @Nullable Runnable next() {
         synchronized (waiting) {
-            // It was meant for the task before. After shutdownNow, no task follows.
+            // The interrupt was meant for the previous task. After shutdownNow, no task follows.
             Thread.interrupted();
             Runnable next = waiting.poll();
             running -= next == null ? 1 : 0;

@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
-/** Tells a defect that a restart cures from one that comes back, like the restart intensity of an OTP supervisor. Any thread. */
+/**
+ * Limits restarts per period, like the restart intensity of an OTP supervisor, to detect a defect that recurs. Any
+ * thread.
+ */
 final class RestartLimit {
 
     static final int MAX_RESTARTS = 3;

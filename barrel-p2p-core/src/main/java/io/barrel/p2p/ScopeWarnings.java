@@ -11,7 +11,7 @@ import java.util.Map;
 /** Reports the groups of claims that this node shares with another application, or may share, by kind and name. On the loop. */
 final class ScopeWarnings implements Capability {
 
-    /** How the groups of each kind begin. A lock is an election, so it comes first. */
+    /** The group name prefix of each kind. A lock is an election, so it comes first. */
     private static final List<Map.Entry<String, Kind>> KINDS = List.of(
             Map.entry("leader:shedlock:", Kind.LOCK),
             Map.entry("leader:", Kind.ELECTION),

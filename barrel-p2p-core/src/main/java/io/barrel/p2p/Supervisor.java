@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends one run of a node when an unexpected error has cut its own work short: part of the work may have been done, and nothing would do the rest. The
- * node stops, so that others take over what it holds, and starts again with fresh state if that can help:
+ * Stops a node after an unexpected internal error, which may have left its state inconsistent. Other nodes then take
+ * over what it holds, and it restarts with fresh state if that can help:
  *
  * <ul>
  *   <li>after an {@link OutOfMemoryError}, always;
@@ -58,8 +58,8 @@ final class Supervisor implements Consumer<Throwable> {
     }
 
     /**
-     * Ends the run, unless it is ending. The calling thread stands still while the system has no memory for a thread, so that the node does
-     * nothing with what it has left.
+     * Stops the node, unless it is stopping already. The calling thread blocks while the system has no memory for a
+     * thread, so that the node does not continue with inconsistent state.
      */
     @Override
     public synchronized void accept(Throwable failure) {
@@ -75,12 +75,12 @@ final class Supervisor implements Consumer<Throwable> {
         }
     }
 
-    /** The run ends anyway: errors from now on change nothing. */
+    /** The node is stopping anyway: further errors are ignored. */
     synchronized void close() {
         over = true;
     }
 
-    /** What has ended the run; empty if no error has. */
+    /** The error that stopped the node; empty if there was none. */
     Optional<NodeFailure> failure() {
         // Read first: it is written after the cause that it belongs to.
         boolean staysStopped = permanent;
@@ -100,7 +100,7 @@ final class Supervisor implements Consumer<Throwable> {
         }
     }
 
-    /** A step that fails is given up, be it a line of the log or a part of the stop: the others matter more. */
+    /** A failing step, be it logging or the stop, is skipped: the others matter more. */
     private void recover(Throwable failure) {
         Ending steps = new Ending();
         permanent = node.hasLeft() || !mayRestartAfter(failure);

@@ -26,7 +26,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Admission policies between whole nodes: a refusal is told at both ends, leaves no trace, and costs nobody else anything. */
+/**
+ * Admission policies between whole nodes: a refusal is reported at both ends, leaves no trace, and affects nobody else.
+ */
 @Tag("long")
 class AdmissionTests extends LocalNodesTest {
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node may tell of itself is decided when it is configured, not when the first peer refuses it. */
+/** What a node advertises is validated when it is configured, not when the first peer refuses it. */
 class AdvertisementTests {
 
     @ParameterizedTest

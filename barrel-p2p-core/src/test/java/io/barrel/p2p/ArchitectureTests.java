@@ -22,7 +22,9 @@ import java.io.ObjectInput;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** The floors of the house (docs/decisions.md): a room uses only rooms on lower floors, and no two rooms need each other. */
+/**
+ * The layers of the core (docs/decisions.md): a package uses only packages of lower layers, and there are no cycles.
+ */
 @AnalyzeClasses(
         packages = "io.barrel.p2p",
         importOptions = {DoNotIncludeTests.class, ArchitectureTests.DoNotIncludeShaded.class})

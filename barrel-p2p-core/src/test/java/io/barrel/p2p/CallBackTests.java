@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Handlers that ask others, which ask them, over real QUIC on loopback. */
+/** Nested requests: handlers that call other nodes, which call back, over real QUIC on loopback. */
 class CallBackTests extends LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);

@@ -10,7 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** What the alerts of deploy/ are told of jobs. */
+/** The job meters that the alerts in deploy/ rely on. */
 class JobMetersTests extends LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);

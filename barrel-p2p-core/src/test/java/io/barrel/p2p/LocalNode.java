@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** A node on loopback with a name, a data directory and everything it was told. */
+/** A node on loopback with a name, a data directory and the events that it has received. */
 public final class LocalNode implements AutoCloseable {
 
     /** The defaults with periods short enough for a test. */

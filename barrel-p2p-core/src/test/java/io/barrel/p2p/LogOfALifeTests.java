@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What a node logs while five are restarted one by one, and one that finds nobody: all that matters, on a screen. */
+/** What a node logs during a rolling restart of five, and when it finds no contact: all that matters, on one screen. */
 @Tag("long")
 class LogOfALifeTests extends LocalNodesTest {
 

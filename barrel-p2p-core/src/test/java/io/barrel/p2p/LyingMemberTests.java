@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A whole node over real QUIC that is authenticated like the others, and lies: contained, counted and logged. */
+/** An authenticated node over real QUIC that sends false data: contained, counted and logged. */
 class LyingMemberTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

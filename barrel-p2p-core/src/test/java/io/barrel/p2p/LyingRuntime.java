@@ -31,7 +31,7 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The world of a member that is authenticated as any other, and over whose links a test says what it likes. */
+/** The runtime of an authenticated member over whose links a test can send arbitrary frames. */
 final class LyingRuntime implements NodeRuntime {
 
     private final NodeRuntime honest = new QuicRuntime();

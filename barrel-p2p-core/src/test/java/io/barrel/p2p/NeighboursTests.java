@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** What a member tells of its neighbours, and what becomes of answers that are none. */
+/** What a member reports of its neighbours, and how malformed replies are handled. */
 class NeighboursTests extends LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authenticator of a later version: its node says in SESSION that it speaks other versions of the protocol, has an ability that
- * nobody knows of, and more in fields that are not there yet.
+ * An authenticator of a later version: its SESSION has other protocol versions, an unknown capability and unknown
+ * fields.
  */
 record NewerSession(Authenticator node, int protocolMin, int protocolMax) implements Authenticator {
 

@@ -11,7 +11,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** What must hold of an overlay at rest. */
+/** Invariants of an overlay that has converged. */
 final class Overlays {
 
     private Overlays() {}

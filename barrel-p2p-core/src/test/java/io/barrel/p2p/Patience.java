@@ -5,7 +5,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Has each {@code await()} that names no time wait as long as a busy machine may need. */
+/** Sets the default timeout of {@code await()} to what a busy machine may need. */
 public final class Patience implements BeforeAllCallback {
 
     @Override

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A failed start advises giving up a file only if that is known to be damaged. */
+/** A failed start advises discarding a file only if it is known to be corrupt. */
 class SoundDataTests {
 
     @TempDir

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the admission policies about peers, off the loop, and answers on it. Confined to the loop, except for the
- * policies.
+ * Evaluates the admission policies for peers off the loop, and delivers the result on it. Confined to the loop,
+ * except for the policies.
  */
 public final class Admissions {
 
@@ -27,7 +27,7 @@ public final class Admissions {
     private final ExecutorService executor;
 
     /**
-     * Asks those policies, all of which must admit a peer.
+     * Uses those policies, all of which must admit a peer.
      *
      * @param patienceMillis how long all of them together may take for one peer
      * @param executor runs policies; bounded
@@ -40,7 +40,7 @@ public final class Admissions {
     }
 
     /**
-     * Asks about a peer.
+     * Evaluates the policies for a peer.
      *
      * @param answer called once, at once or later on the loop, with the reason for a refusal, or null
      */
@@ -61,7 +61,7 @@ public final class Admissions {
         }
     }
 
-    /** The question about one peer, which is answered once, whatever the policies do. */
+    /** The evaluation for one peer, which completes exactly once, whatever the policies do. */
     private final class Question {
 
         private final Candidate candidate;

@@ -5,7 +5,7 @@ import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.security.RotationResult;
 import java.util.function.Consumer;
 
-/** Changes the keys on disk, puts a changed certificate into use, and publishes an event. */
+/** Decorates a key rotation: activates a changed certificate, and publishes an event. */
 public final class AnnouncedRotation implements KeyRotation {
 
     private final KeyRotation keys;

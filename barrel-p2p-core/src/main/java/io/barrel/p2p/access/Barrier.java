@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends the links of a node to revoked peers. For new links the handshake checks that. On the loop. */
+/** Closes the links to revoked peers. For new links the handshake checks that. On the loop. */
 public final class Barrier {
 
     private static final Logger log = LoggerFactory.getLogger(Barrier.class);

@@ -20,12 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the TLS certificate of a running node: puts a changed one into use, takes new ones from their source,
- * warns before it expires, and rotates it if that is configured.
+ * Manages the TLS certificate of a running node: activates a changed one, takes new ones from their source, warns
+ * before it expires, and rotates it if that is configured.
  */
 public final class CertificateUpkeep {
 
-    /** How often the end of the certificate is checked, in milliseconds. */
+    /** How often the expiry of the certificate is checked, in milliseconds. */
     static final long CHECK_PERIOD = TimeUnit.MINUTES.toMillis(10);
 
     private static final Duration TOLD_BEFORE = Duration.ofDays(30);
@@ -45,7 +45,7 @@ public final class CertificateUpkeep {
     private @Nullable Told told;
 
     /**
-     * What is called when a certificate changes or ends.
+     * The callbacks for a certificate that changes or expires.
      *
      * @param renewLinks replaces links that were made with another certificate; on the loop
      * @param rotate creates a new one, as an operator would; blocks on the disk
@@ -53,7 +53,7 @@ public final class CertificateUpkeep {
      */
     public record Ports(Runnable renewLinks, Runnable rotate, Consumer<KeyRotated> events) {}
 
-    /** When it was logged that the certificate ends or has ended. */
+    /** When it was logged that the certificate expires or has expired. */
     private record Told(Instant end, boolean over, long at) {}
 
     /**
@@ -135,7 +135,7 @@ public final class CertificateUpkeep {
         look();
     }
 
-    /** Checks whether the certificate ends soon; also called when the clock was set. On the loop. */
+    /** Checks whether the certificate expires soon; also called when the clock was set. On the loop. */
     public void look() {
         Instant begin = keys.certificate().x509().getNotBefore().toInstant();
         Instant end = keys.certificate().x509().getNotAfter().toInstant();

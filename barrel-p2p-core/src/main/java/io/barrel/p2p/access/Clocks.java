@@ -20,10 +20,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the clocks of other nodes, as handshakes report them, and logs differences. On the loop. */
+/** Detects and logs clock skew between nodes, from the times reported in handshakes. On the loop. */
 public final class Clocks {
 
-    /** The most nodes that a line names; the others are counted. */
+    /** The maximum number of nodes that a line names; the others are counted. */
     private static final int NAMED = 3;
 
     private static final Logger log = LoggerFactory.getLogger(Clocks.class);
@@ -38,7 +38,7 @@ public final class Clocks {
      * No clock was read yet.
      *
      * @param clock the wall clock
-     * @param maxSkew how far the stamps of other nodes may be ahead of it
+     * @param maxSkew how far the timestamps of other nodes may be ahead of it
      * @param feed passes inputs to the machine of the node
      */
     public Clocks(NodeId self, Clock clock, Duration maxSkew, Consumer<NodeInput> feed) {
@@ -82,7 +82,7 @@ public final class Clocks {
         return differ;
     }
 
-    /** It became known that clocks differ, or agree again. */
+    /** Logs that clock skew was detected, or has been corrected. */
     public void tell(ClockNews news) {
         differ = !news.right();
         if (news.right()) {

@@ -126,7 +126,7 @@ public final class NodeAuthenticator implements Authenticator {
         NodeId node = change.node();
         Optional<Pin> before = trust.find(node);
         try {
-            // Two handshakes of one name may be under way: the first key pinned is the key.
+            // Two handshakes of one name may be in flight: the first key pinned is the key.
             if (!trust.apply(change)) {
                 return AuthFailure.KEY_MISMATCH;
             }

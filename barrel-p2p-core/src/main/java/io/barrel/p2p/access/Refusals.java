@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs what this node refused from its peers, and what they refused from it. What this node refuses is counted and
- * logged, at most one line a second for each kind, with the number of those not logged; and the peer is told, because
- * the cause must be fixed there. On the loop.
+ * Logs updates that this node refused from its peers, and that they refused from it. Local refusals are counted and
+ * logged, at most one line a second for each kind, with the number of suppressed ones; and the peer is notified,
+ * because the cause must be fixed there. On the loop.
  */
 public final class Refusals {
 

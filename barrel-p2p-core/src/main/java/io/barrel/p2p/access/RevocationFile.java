@@ -27,7 +27,7 @@ public final class RevocationFile {
     }
 
     /**
-     * Reads what was written into an empty book.
+     * Loads the file into an empty registry.
      *
      * @throws NodeStartException {@code UNREADABLE_FILE} if it cannot be read, is damaged, or is of another cluster
      */
@@ -54,7 +54,7 @@ public final class RevocationFile {
     }
 
     /**
-     * Writes what a book holds by now, unless that is written already. Durable on return; blocks.
+     * Writes the current content of a registry, unless it is unchanged. Durable on return; blocks.
      *
      * @throws IOException if it could not be written; the file has its old content, or the new one if only the wait for
      *     the disk failed

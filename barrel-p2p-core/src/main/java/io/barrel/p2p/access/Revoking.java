@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Revokes nodes for users, keeps revocations on disk, and lifts them when an operator pins a key. Any thread. */
+/** Issues and persists revocations, and lifts them when an operator pins a key. Any thread. */
 public final class Revoking implements Revocations {
 
     private static final int MOST = 64;
@@ -55,7 +55,7 @@ public final class Revoking implements Revocations {
      * @param trust the pins
      * @param identity the identity that signs revocations
      * @param disk writes; tasks may block
-     * @param requests what users want of the loop
+     * @param requests the queue of calls to the loop
      * @param machine takes inputs, on the loop
      */
     public Revoking(

@@ -4,15 +4,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of its host's addresses a running node advertises, from repeated looks at them. A network that is there
- * only for a moment changes nothing.
+ * Selects which of its host's addresses a running node advertises, from periodic scans. Changes are debounced, so a
+ * transient network changes nothing.
  */
 final class AddressChoice {
 
     private @Nullable String next;
     private @Nullable String seen;
 
-    /** Whether another look is needed soon to confirm the last one. */
+    /** Whether another scan is needed soon to confirm the last one. */
     boolean isUnsure() {
         return next != null;
     }

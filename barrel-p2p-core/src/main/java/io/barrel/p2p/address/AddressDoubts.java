@@ -14,13 +14,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects from what its peers see that a node advertises an address at which no peer can reach it. That they see
- * another address proves nothing, because it may belong to a NAT for outgoing packets. So peers first get time to dial
- * this node, then some are asked to, and only if none of them gets through, the address counts as wrong.
+ * Detects from the observations of peers that a node advertises an unreachable address. That they observe another
+ * address proves nothing, because it may belong to an outbound NAT. So peers first get time to dial this node, then
+ * some are asked to dial back, and only if none gets through does the address count as wrong.
  */
 final class AddressDoubts {
 
-    /** Looks between two steps. */
+    /** Checks between two steps. */
     static final int PATIENCE = 2;
 
     /** Peers that are asked to dial this node. */
@@ -60,9 +60,9 @@ final class AddressDoubts {
     }
 
     /**
-     * Looks at what peers report now.
+     * Checks the current observations of peers.
      *
-     * @param advertised the address that they were told
+     * @param advertised the address that was advertised to them
      * @param sights one for each peer with a direct link
      * @param alone whether there is one other member at most
      * @param isOwn whether an address may be advertised instead

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AddressUpkeep {
 
-    /** The pause between two looks, in milliseconds. */
+    /** The interval between two checks, in milliseconds. */
     static final long PERIOD = 5_000;
 
     /** The same while a change is to be confirmed, or there is no network yet. */

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A default route: the path of packets to other networks.
  *
- * @param card the name of the network card they leave by
+ * @param card the name of the network interface they leave by
  * @param ipv6 whether it is for IPv6
  * @param metric the route with the lowest one is used
  * @param gateway the router that passes them on; null if there is none
@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 record DefaultRoute(
         String card, boolean ipv6, long metric, @Nullable InetAddress gateway) {
 
-    /** Card, destination, gateway, flags, references, uses, metric, mask. */
+    /** Interface, destination, gateway, flags, references, uses, metric, mask. */
     private static final Pattern IPV4 = Pattern.compile(
             "(\\S+)\\s+0{8}\\s+([0-9A-F]{8})\\s+([0-9A-F]{4,8})\\s+\\d+\\s+\\d+\\s+(\\d{1,10})\\s+0{8}\\s.*");
 
-    /** Destination and length, source and length, gateway, metric, references, uses, flags, card. */
+    /** Destination and length, source and length, gateway, metric, references, uses, flags, interface. */
     private static final Pattern IPV6 = Pattern.compile("0{32} 00 [0-9a-f]{32} [0-9a-f]{2} ([0-9a-f]{32}) ([0-9a-f]{8})"
             + " [0-9a-f]{8} [0-9a-f]{8} ([0-9a-f]{8})\\s+(\\S+)\\s*");
 

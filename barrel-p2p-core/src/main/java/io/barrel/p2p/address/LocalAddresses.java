@@ -21,8 +21,9 @@ public final class LocalAddresses {
     private static final String UNKNOWN_HOST = "localhost";
 
     /**
-     * The address that others can most likely reach comes first. A card with the default route leads to them, even if
-     * it is a bridge; one without may do so; a VPN has its default route for outgoing traffic, not for incoming.
+     * The address that others can most likely reach comes first. An interface with the default route leads to them,
+     * even if it is a bridge; one without may do so; a VPN has its default route for outgoing traffic, not for
+     * incoming.
      */
     private static final Comparator<Candidate> BETTER_FIRST = Comparator.comparing(Candidate::reach)
             .thenComparing(Candidate::isIpv6)
@@ -58,8 +59,8 @@ public final class LocalAddresses {
     /**
      * An address that others may reach.
      *
-     * @param route the default route of its family over its card; null if there is none
-     * @param place its place on the card; the kernel lists those of IPv6 in no order
+     * @param route the default route of its family over its interface; null if there is none
+     * @param place its place on the interface; the kernel lists those of IPv6 in no order
      */
     private record Candidate(
             NetworkCard card,
@@ -110,9 +111,9 @@ public final class LocalAddresses {
     }
 
     /**
-     * The addresses of the network cards that are up now. Asks the system, never the network.
+     * The addresses of the network interfaces that are up now. Asks the system, never the network.
      *
-     * @throws UncheckedIOException if the cards cannot be listed
+     * @throws UncheckedIOException if the interfaces cannot be listed
      */
     public static LocalAddresses ofThisHost() {
         try {
@@ -141,7 +142,7 @@ public final class LocalAddresses {
         return new LocalAddresses(candidates);
     }
 
-    /** A link-local IPv6 address is useless without the name of the card, which means nothing on other hosts. */
+    /** A link-local IPv6 address is useless without the name of the interface, which means nothing on other hosts. */
     private static boolean isReachable(InetAddress address, boolean ipv6) {
         return !address.isLoopbackAddress()
                 && !address.isAnyLocalAddress()
@@ -152,7 +153,7 @@ public final class LocalAddresses {
     /**
      * The host to advertise: the configured one; otherwise the bind address, if it is a particular one; otherwise the
      * address at which others can most likely reach this host, IPv4 before IPv6; otherwise 127.0.0.1. An IPv6 address
-     * is given without the name of a network card.
+     * is given without the name of a network interface.
      *
      * @param configured advertise-address, or null
      * @param bindAddress bind-address; a host name is resolved, which may block
@@ -179,10 +180,10 @@ public final class LocalAddresses {
     }
 
     /**
-     * The address to advertise in place of the present one: one that others can more likely reach, or any if the
-     * present one is gone. A host whose network is down keeps its address, because it will most likely get it back.
+     * The address to advertise in place of the current one: one that others can more likely reach, or any if the
+     * current one is gone. A host whose network is down keeps its address, because it will most likely get it back.
      *
-     * @param host the present one, as {@link #advertiseHost} returned it
+     * @param host the current one, as {@link #advertiseHost} returned it
      */
     Optional<String> insteadOf(String host) {
         Optional<Candidate> present = find(host);

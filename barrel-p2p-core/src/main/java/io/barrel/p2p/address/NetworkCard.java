@@ -15,10 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A network card of this host that is up, other than loopback.
+ * A network interface of this host that is up, other than loopback.
  *
  * @param name as the system calls it
- * @param index grows with each card that is created
+ * @param index grows with each interface that is created
  * @param kind what it leads to
  * @param addresses in the order in which they were given to it
  */
@@ -26,7 +26,7 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
 
     /** Ordered by how likely it leads to other hosts. */
     enum Kind {
-        /** A network card, or what looks like one. */
+        /** A physical network interface, or what looks like one. */
         CARD,
         /** A bridge: the network of this host, or one inside it. */
         BRIDGE,
@@ -49,7 +49,7 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
     }
 
     /**
-     * An address of a card.
+     * An address of an interface.
      *
      * @param address the address
      * @param prefix bits that it has in common with its network
@@ -75,8 +75,8 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
     }
 
     /**
-     * Names, and on Windows descriptions, of the cards that container engines, hypervisors and the kernel create for
-     * use within a host.
+     * Names, and on Windows descriptions, of the interfaces that container engines, hypervisors and the kernel create
+     * for use within a host.
      */
     private static final Pattern INNER = Pattern.compile(
             "(docker|br-[0-9a-f]{12}|veth|ve-|vb-|virbr|vnet|podman|cni|nerdctl"
@@ -86,7 +86,7 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
             Pattern.compile("(tun|tap|utun|wg|ppp|ipsec|vti|gre|sit|ip6tnl|tailscale|zt[a-z0-9]{8}|wt[0-9]|clat).*"
                     + "|.*(vpn|wireguard|wintun|tunnel).*");
 
-    /** Address, index of the card, prefix, scope, flags, card. */
+    /** Address, index of the interface, prefix, scope, flags, interface. */
     private static final Pattern IF_INET6 =
             Pattern.compile("([0-9a-f]{32}) [0-9a-f]+ [0-9a-f]+ [0-9a-f]+ ([0-9a-f]{2,6})\\s.*");
 
@@ -95,7 +95,7 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
     private static final int TEMPORARY = 0x01;
 
     /**
-     * The cards of this host. Asks the system, never the network.
+     * The interfaces of this host. Asks the system, never the network.
      *
      * @throws IOException if they cannot be listed
      */
@@ -109,7 +109,7 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
                             network.getName(), network.getIndex(), kind(network), addresses(network, lasting)));
                 }
             } catch (IOException e) {
-                // The card was removed after it was listed.
+                // The interface was removed after it was listed.
             }
         }
         return cards;
@@ -134,7 +134,8 @@ record NetworkCard(String name, int index, Kind kind, List<Address> addresses) {
     private static Kind kind(NetworkInterface network) throws IOException {
         String name = network.getName();
         List<String> told = KernelFiles.lines("/sys/class/net/" + name + "/uevent");
-        // The file may describe a card of the same name in another network namespace, if the process was moved to one.
+        // The file may describe an interface of the same name in another network namespace, if the process was moved
+        // to one.
         boolean isBridge = told.contains("DEVTYPE=bridge") && told.contains("IFINDEX=" + network.getIndex());
         return kind(name, String.valueOf(network.getDisplayName()), network.isPointToPoint(), isBridge);
     }

@@ -14,7 +14,7 @@ public final class OwnAddress {
     /**
      * Starts with that address.
      *
-     * @param self the node, with its present address
+     * @param self the node, with its current address
      * @param chosen whether it comes from the configuration, and so stays
      */
     public OwnAddress(Peer self, boolean chosen) {
@@ -22,7 +22,7 @@ public final class OwnAddress {
         this.chosen = chosen;
     }
 
-    /** The node, with its present address. */
+    /** The node, with its current address. */
     public Peer self() {
         return self;
     }

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The backups of a node that may be started and stopped. Any thread. */
+/** Implements {@link Backups}, across restarts of the node. Any thread. */
 public final class BackupsClient implements Backups {
 
     private static final Logger log = LoggerFactory.getLogger(BackupsClient.class);

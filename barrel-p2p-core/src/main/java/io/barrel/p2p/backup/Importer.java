@@ -39,7 +39,7 @@ final class Importer {
     private long expired;
     private long line;
 
-    /** Entries of one part, and the numbers of their lines. */
+    /** Entries of one replicated state, and the numbers of their lines. */
     private static final class Batch {
         final List<ReplicaEntry> entries = new ArrayList<>();
         final List<Long> lines = new ArrayList<>();

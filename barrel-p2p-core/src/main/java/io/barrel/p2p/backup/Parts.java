@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
-/** The parts that are exported, and blocking calls to them. Not on the loop. */
+/** The replicated states that are exported, and blocking calls to them. Not on the loop. */
 final class Parts {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -23,7 +23,7 @@ final class Parts {
         return List.of(new MapLines(), new ReminderLines());
     }
 
-    /** Waits until a command is carried out. */
+    /** Waits until a command is applied. */
     static void tell(BackupPort node, Command command) {
         Answer answer = await(node, node.tell(command));
         if (answer.outcome() != Answer.Outcome.DONE) {

@@ -3,7 +3,7 @@ package io.barrel.p2p.cache;
 import io.barrel.p2p.replica.PartNotice;
 import java.util.List;
 
-/** Tells the caches of this node what to remove. */
+/** Notifies the caches of this node of what to evict. */
 public sealed interface EvictionNotice extends PartNotice {
 
     /** Other nodes have evicted this. */

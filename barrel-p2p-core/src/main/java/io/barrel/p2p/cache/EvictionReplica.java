@@ -32,15 +32,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EvictionReplica implements ReplicatedPart {
 
-    /** Its name as a part of a node. */
+    /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:caches";
 
     /** After this, an eviction is forgotten. */
     static final long KEPT_MILLIS = 300_000;
 
     /**
-     * Nodes that were cut off from each other for this time may have missed evictions. It is less than {@link
-     * #KEPT_MILLIS}, because clocks differ and an absence is noticed late.
+     * Nodes that were partitioned from each other for this time may have missed evictions. It is less than
+     * {@link #KEPT_MILLIS}, because clocks differ and an absence is detected late.
      */
     static final long APART_MILLIS = KEPT_MILLIS / 2;
 
@@ -133,7 +133,7 @@ public final class EvictionReplica implements ReplicatedPart {
     public void handle(PartInput input, long when) {
         look(when);
         if (input instanceof ReplicaInput.Delta delta) {
-            // Also entries that are refused because a clock is wrong: an eviction too many does no harm.
+            // Includes entries that are refused because of clock skew: an extra eviction is harmless.
             delta.entries().forEach(this::hear);
             replica.handle(delta, now);
         } else if (input instanceof ReplicaInput of) {
@@ -170,7 +170,7 @@ public final class EvictionReplica implements ReplicatedPart {
         wake(nextFlush);
     }
 
-    /** Looks at both clocks: the monotonic one may stand still with its machine. */
+    /** Checks both clocks for a pause: the monotonic one may stop while its machine is suspended. */
     private void look(long when) {
         long wallBefore = wall;
         long before = now;

@@ -31,10 +31,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** The evictions of a node that may be started and stopped. Any thread. */
+/** Implements {@link Evictions} and {@link EvictionBus}, across restarts of the node. Any thread. */
 public final class EvictionsClient implements Evictions, EvictionBus, Capability {
 
-    /** Where a node that has left asks others to pass an eviction on. */
+    /** The address at which a node that has left requests others to forward an eviction. */
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "evict";
 
     /** How many nodes are asked: one of them may be leaving too. */
@@ -79,7 +79,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
         this.stoppedAt = wallMillis.getAsLong();
     }
 
-    /** Passes on evictions of nodes that have left. */
+    /** Registers the handler that forwards evictions of nodes that have left. */
     @Override
     public void registerHandlers(Handlers handlers) {
         handlers.add(ADDRESS, MessageHandler.consuming(this::passOn));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Passes evictions of other nodes to the caches of this node, on a thread for caches. None is lost. Any thread. */
+/** Dispatches the evictions of other nodes to the local caches, on the thread for caches. None is lost. Any thread. */
 final class Inbox {
 
     /** If more evictions than this wait, all caches are emptied instead. */

@@ -10,9 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices when another node returns that was cut off from this one for so long that evictions may have been forgotten
- * in the meantime. It need not be a neighbour: when two halves of a cluster are joined again, every node sees members
- * return. On the loop.
+ * Detects that a network partition has healed which lasted so long that evictions may have expired meanwhile. The
+ * returning node need not be a neighbour: when a partition heals, every node sees members return. On the loop.
  */
 final class Reunions {
 
@@ -26,7 +25,7 @@ final class Reunions {
     }
 
     /**
-     * The roster has news of a member.
+     * The roster entry of a member has changed.
      *
      * @param standing null if the roster does not know it any more
      * @param since from when on this node's caches had nothing outdated, on the monotonic clock as {@code now}

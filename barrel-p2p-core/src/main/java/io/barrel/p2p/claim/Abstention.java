@@ -3,7 +3,7 @@ package io.barrel.p2p.claim;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Until when this node takes no seat of a group, or does not take a certain seat. On the loop. */
+/** The backoff during which this node takes no seat of a group, or not a certain seat. On the loop. */
 final class Abstention {
 
     /** How long a node takes no seat after a resource has refused it; twice as long after each further refusal. */
@@ -12,7 +12,7 @@ final class Abstention {
     /** The longest such time. */
     private static final long MOST_REFUSED_MILLIS = 600_000;
 
-    /** Pauses of single seats end at multiples of this, so that many seats are taken again with one claim. */
+    /** Backoffs of single seats end at multiples of this, so that many seats are retaken with one claim. */
     private static final long STEP_MILLIS = 250;
 
     private final Map<Integer, Long> declined = new HashMap<>();

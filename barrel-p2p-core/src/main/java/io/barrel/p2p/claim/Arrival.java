@@ -1,18 +1,18 @@
 package io.barrel.p2p.claim;
 
 /**
- * Decides when this node knows enough of the others to claim something. When a node starts, it knows only itself:
- * without this wait, all nodes that start together would claim the same seat. On the loop.
+ * Holds back claims after a start until this node knows enough of the cluster. A starting node knows only itself:
+ * without this gate, all nodes that start together would claim the same seat. On the loop.
  */
 final class Arrival {
 
     /**
-     * How long members must have stayed the same before this node claims something: the nodes of a cluster that starts
-     * find each other in that time.
+     * How long membership must have been stable before this node claims something: the nodes of a starting cluster
+     * discover each other in that time.
      */
     private static final long CALM_MILLIS = 1_000;
 
-    /** How often {@link #look} is called until this node has arrived. */
+    /** How often {@link #look} is called until the gate is open. */
     static final long LOOK_MILLIS = 250;
 
     /** If its neighbours do not answer, a node claims something after this many times the timeout. */
@@ -38,8 +38,7 @@ final class Arrival {
     private boolean alone;
 
     /**
-     * Creates the state of a node that has not started. Without neighbours, the node counts as arrived after the
-     * timeout.
+     * Creates a closed gate. Without neighbours, it opens after the timeout.
      */
     Arrival(long timeoutMillis) {
         this.timeoutMillis = timeoutMillis;
@@ -75,7 +74,7 @@ final class Arrival {
         alone = true;
     }
 
-    /** A member came, went, or is suspected. */
+    /** A member joined, left, or is suspected. */
     void memberChanged(long now) {
         changedAt = now;
     }
@@ -98,10 +97,10 @@ final class Arrival {
     }
 
     /**
-     * Checks whether this node has arrived.
+     * Checks whether the gate can open.
      *
-     * @param compared how many comparisons with others have ended
-     * @return true once, when it arrives
+     * @param compared how many anti-entropy sessions have completed
+     * @return true once, when it opens
      */
     boolean look(long compared, long now) {
         if (!started) {

@@ -1,6 +1,6 @@
 package io.barrel.p2p.claim;
 
-/** A kind of call into the application. Each kind has threads of its own, so a call that blocks delays no other kind. */
+/** A kind of application callback. Each kind has its own threads, so a callback that blocks delays no other kind. */
 public enum Callback {
     /** Listeners to shards. */
     SHARDS,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Questions about the participants of a group. On the loop. */
+/** Queries over the participants of a group. On the loop. */
 final class Candidates {
 
     private Candidates() {}

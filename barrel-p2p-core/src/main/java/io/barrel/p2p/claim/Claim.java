@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How a node takes part in a group, and what it claims there.
+ * The replicated record of one node in a group: its options, and the seats that it holds, wants and hands over.
  *
  * @param seats how many seats the group has, according to this node
  * @param priority the candidate with the highest gets a free seat

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes claims as values of a replica's entries, and reads them. Stateless; any thread. */
 final class ClaimCodec {
 
-    /** Most bytes of all hand-overs. Those beyond are left out, and their heirs take the seats a second later. */
+    /** Maximum bytes of all hand-overs. The rest is left out, and its successors take the seats a second later. */
     private static final int MAX_HANDED = 32 << 10;
 
     private ClaimCodec() {}

@@ -31,15 +31,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows who holds the seats of groups (docs/protocol.md, Claims). Each participant tells all nodes which seats it
- * claims. If several claim a seat, the one with the greatest fence has it. It keeps the seat until it releases it,
- * leaves, is marked dead, or another node claims the seat with a greater fence.
+ * Replicates who holds the seats of groups (docs/protocol.md, Claims). Each participant broadcasts which seats it
+ * claims. If several claim a seat, the one with the greatest fence holds it, until it releases it, leaves, is marked
+ * dead, or another node claims the seat with a greater fence.
  *
  * <p>{@link #view} may be called from any thread, everything else only on the loop.
  */
 public final class ClaimReplica extends OwnedPart {
 
-    /** Its name as a part of a node. */
+    /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:claims";
 
     /** The capability that a node names in its sessions if it knows claims. */

@@ -32,7 +32,7 @@ public final class ClaimView {
         return new TreeSet<>(groups.keySet());
     }
 
-    /** Tells whether this node has run without a pause lately. */
+    /** Detects whether this node has paused recently. */
     public Pulse pulse() {
         return pulse;
     }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The groups in which this node takes part. They are kept while the node is stopped and started again. Elections,
- * shards and schedules use it. Any thread.
+ * The thread-safe facade for the groups in which this node takes part; elections, shards and schedules use it. Groups
+ * stay joined across restarts of the node. Any thread.
  */
 public final class Claims implements Capability {
 
@@ -121,7 +121,7 @@ public final class Claims implements Capability {
         tell(command);
     }
 
-    /** Completes when the command is carried out. Also completes if the node is stopped: it holds nothing then. */
+    /** Completes when the command is applied. Also completes if the node is stopped: it holds nothing then. */
     private CompletableFuture<Void> tell(ClaimCommand command) {
         return running.get()
                 .map(node -> node.tell(command).handle((answer, failure) -> {
@@ -220,7 +220,7 @@ public final class Claims implements Capability {
     }
 
     /**
-     * Runs code of the application, on a thread of its kind that may block. Does nothing before the first start.
+     * Runs application code, on a thread of its kind that may block. Does nothing before the first start.
      *
      * @throws RejectedExecutionException if there are too many tasks, or the node stops
      */

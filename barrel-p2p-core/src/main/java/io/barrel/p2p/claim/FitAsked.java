@@ -2,5 +2,5 @@ package io.barrel.p2p.claim;
 
 import io.barrel.p2p.replica.PartNotice;
 
-/** Asks the application whether it can do the work of a group. It answers with {@link ClaimCommand.Fit}. */
+/** Requests a fitness check from the application, which responds with {@link ClaimCommand.Fit}. */
 record FitAsked(String group) implements PartNotice {}

@@ -1,15 +1,15 @@
 package io.barrel.p2p.claim;
 
 /**
- * Whether the application can do the work of a group. The application is asked regularly; one that does not answer
- * counts as unable. On the loop.
+ * Polls whether the application can do the work of a group. An application that does not respond counts as unfit. On
+ * the loop.
  */
 final class Fitness {
 
-    /** How often the application is asked. */
+    /** The interval between two checks. */
     static final long ASK_MILLIS = 5_000;
 
-    /** An application that has not answered for this long counts as unable. */
+    /** An application that has not responded for this long counts as unfit. */
     static final long ANSWER_MILLIS = 15_000;
 
     private boolean checked;
@@ -17,20 +17,20 @@ final class Fitness {
     private long askAt;
     private long answeredAt;
 
-    /** Begins again; {@code isChecked} tells whether the application is asked from now on. */
+    /** Resets the state; {@code isChecked} is whether the application is polled from now on. */
     void begin(boolean isChecked, long now) {
         checked = isChecked;
         fit = !isChecked;
         askAt = now;
     }
 
-    /** The application has answered. */
+    /** The application has responded. */
     void answered(boolean isFit, long now) {
         fit = isFit;
         answeredAt = now;
     }
 
-    /** Whether the application is to be asked now. */
+    /** Whether a check is due; if so, schedules the next one. */
     boolean mustAsk(long now) {
         if (!checked) {
             return false;
@@ -43,7 +43,7 @@ final class Fitness {
         return ask;
     }
 
-    /** When the application is to be asked next; {@link Long#MAX_VALUE} if never. */
+    /** When the next check is due; {@link Long#MAX_VALUE} if never. */
     long askAt() {
         return checked ? askAt : Long.MAX_VALUE;
     }

@@ -25,12 +25,12 @@ final class Group {
     private final Scope own;
     private final Map<NodeId, Said> said = new TreeMap<>();
 
-    /** Of what was said, the claims of the nodes that share the name with this one, even if they are gone. */
+    /** Of all claims, those of the nodes that share the name with this one, even if they are gone. */
     private final Map<NodeId, Said> shared = new TreeMap<>();
 
     /**
-     * The last claims of nodes of e3651f1 that have withdrawn and still run. They look at the group to decide whether to
-     * come back, so they must go on seeing it.
+     * The last claims of nodes of e3651f1 that have withdrawn and still run. They read the group to decide whether to
+     * rejoin, so it must stay visible to them.
      */
     private final Map<NodeId, Said> withdrawn = new HashMap<>();
 
@@ -77,7 +77,7 @@ final class Group {
     }
 
     /**
-     * Works out who has which seat.
+     * Computes the holder of each seat.
      *
      * @param counts whether a claim counts
      * @param isLive whether the incarnation that made a claim still runs

@@ -3,7 +3,7 @@ package io.barrel.p2p.claim;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Names the groups of one kind, such as elections. Immutable. */
+/** Validates names and maps them to the groups of one kind, such as elections. Immutable. */
 public final class GroupNames {
 
     private final String prefix;

@@ -27,7 +27,7 @@ public final class GroupScopes {
     /**
      * Creates it for a node with that scope.
      *
-     * @param isClusterWide tells the groups to which no scope applies
+     * @param isClusterWide selects the groups to which no scope applies
      */
     public GroupScopes(Scope scope, Predicate<String> isClusterWide) {
         this.scope = scope;

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Seats of a group that one node has handed to another: those of this node, and those of others. On the loop. */
+/** Tracks the hand-overs of a group's seats: those that this node announces, and those it received. On the loop. */
 final class HandedSeats {
 
     /** How long a seat is reserved for the node to which it was handed. */
     static final long HEIR_MILLIS = 5_000;
 
-    /** How long this node tells others to whom it has handed seats. */
+    /** How long this node announces to whom it has handed seats. */
     static final long TOLD_MILLIS = 30_000;
 
     private final Map<Integer, NodeId> told = new TreeMap<>();
@@ -24,7 +24,7 @@ final class HandedSeats {
     private long term;
     private long toldUntil;
 
-    /** A seat that was handed to a node, and when this node heard of it. */
+    /** A seat that was handed to a node, and when this node learned of it. */
     private record Heard(NodeId heir, long since) {}
 
     /**
@@ -38,7 +38,7 @@ final class HandedSeats {
         toldUntil = now + TOLD_MILLIS;
     }
 
-    /** Forgets what others no longer need to be told, and takes over what they say. */
+    /** Drops the announcements that have expired, and records those of other nodes. */
     void review(Group known, long now) {
         if (toldUntil <= now) {
             clear();
@@ -55,7 +55,7 @@ final class HandedSeats {
         term = 0;
     }
 
-    /** Until when others are told of the seats; {@link Long#MAX_VALUE} if there is nothing to tell. */
+    /** Until when the hand-overs are announced; {@link Long#MAX_VALUE} if there are none. */
     long toldUntil() {
         return told.isEmpty() ? Long.MAX_VALUE : toldUntil;
     }
@@ -76,7 +76,7 @@ final class HandedSeats {
         return of != null && of.heir().equals(node) && now < of.since() + HEIR_MILLIS;
     }
 
-    /** What this node tells others. */
+    /** The hand-overs that this node announces. */
     List<HandOver> handOvers() {
         Map<NodeId, Set<Integer>> byHeir = new TreeMap<>();
         told.forEach((seat, heir) ->

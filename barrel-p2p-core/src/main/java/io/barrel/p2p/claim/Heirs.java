@@ -9,8 +9,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses which candidate is to have which seat of a group. All nodes that know the same candidates choose the same.
- * Immutable.
+ * Assigns the seats of a group to candidates, by priority or by rendezvous hashing. All nodes that know the same
+ * candidates compute the same assignment. Immutable.
  */
 final class Heirs {
 
@@ -53,8 +53,8 @@ final class Heirs {
     }
 
     /**
-     * The node with the greatest hash of seat and node. A node that comes takes a few seats from each other node, and
-     * one that goes gives up only its own.
+     * Rendezvous hashing: the node with the greatest hash of seat and node. A joining node takes a few seats from each
+     * other node, and a leaving one gives up only its own.
      */
     private @Nullable NodeId spread(int seat) {
         NodeId heir = null;

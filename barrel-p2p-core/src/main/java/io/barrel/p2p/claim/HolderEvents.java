@@ -3,7 +3,7 @@ package io.barrel.p2p.claim;
 import io.barrel.p2p.event.NodeEvent;
 import java.util.List;
 
-/** Makes the events that the application gets when seats of a group change hands. On the loop. */
+/** Creates the events that the application gets when the holders of a group's seats change. On the loop. */
 public interface HolderEvents {
 
     /**

@@ -11,12 +11,12 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Decides by the roster which claims count. On the loop. */
+/** Decides from the roster which claims are valid: those whose owner is present in that incarnation. On the loop. */
 final class Liveness {
 
     /**
-     * How long a claim of an earlier incarnation still counts. When a node takes a new incarnation, the roster may hear
-     * of it before the claims do.
+     * How long a claim of an earlier incarnation stays valid. When a node takes a new incarnation, the roster may be
+     * updated before the claims are.
      */
     private static final long OUTDATED_MILLIS = 2_000;
 

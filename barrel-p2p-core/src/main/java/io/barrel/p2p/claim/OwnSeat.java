@@ -9,11 +9,11 @@ package io.barrel.p2p.claim;
 record OwnSeat(Fence fence, State state, long due) {
 
     enum State {
-        /** Claimed, but others may have claimed it at the same time. The application is not told yet. */
+        /** Claimed, but others may have claimed it at the same time. The application is not notified yet. */
         SETTLING,
-        /** The application has been told that this node has it. */
+        /** The application has been notified that this node holds it. */
         HELD,
-        /** The application has been told to finish, because another node gets it. */
+        /** The application has been requested to release it, because another node gets it. */
         RELEASING
     }
 

@@ -15,16 +15,16 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** How this node takes part in a group: which seats it takes, keeps and releases. On the loop. */
+/** The state machine of this node in one group: decides which seats it takes, keeps and releases. On the loop. */
 final class Participation {
 
     /**
-     * How long a new claim waits for a greater one before the application is told. A broadcast that was lost has been
-     * repeated by then.
+     * How long a new claim waits for a greater one before the application is notified. A broadcast that was lost has
+     * been repeated by then.
      */
     static final long SETTLE_MILLIS = 1_000;
 
-    /** How long candidates must have stayed the same before seats move. */
+    /** How long the set of candidates must have been stable before seats are rebalanced. */
     static final long CALM_MILLIS = 3_000;
 
     private final String group;
@@ -49,7 +49,7 @@ final class Participation {
      * Takes part, without a seat yet.
      *
      * @param roster what is known about each node, this one included; null if the node is unknown
-     * @param notices is told which seats this node gets and loses
+     * @param notices receives the seats that this node gets and loses
      */
     Participation(
             String group,
@@ -77,7 +77,7 @@ final class Participation {
         heldElsewhere = false;
     }
 
-    /** The application has said whether it can do the work. */
+    /** The application has reported whether it can do the work. */
     void fit(boolean isFit, long now) {
         fitness.answered(isFit, now);
     }
@@ -105,7 +105,7 @@ final class Participation {
         return !seats.isEmpty();
     }
 
-    /** Whether this node has left the group and has nothing left to tell others. */
+    /** Whether this node has left the group and has no hand-over left to announce. */
     boolean isOver() {
         return quitting && seats.isEmpty() && handed.isEmpty();
     }
@@ -187,7 +187,8 @@ final class Participation {
         if (elsewhere || !clock.acceptable(recorded.term())) {
             abstention.refused(now);
         } else {
-            // The node that had this fence is gone, and this node never heard of it. The next fence is greater than it.
+            // The node that had this fence is gone, and this node never learned of it. The next fence is greater than
+            // it.
             clock.observe(recorded.term());
         }
         lose(seat, LossReason.OUTBID);
@@ -384,7 +385,7 @@ final class Participation {
         return minimum <= 1 || Candidates.unsuspected(known, self, roster) >= minimum;
     }
 
-    /** The claim that this node tells others. */
+    /** The claim that this node publishes. */
     Claim claim(Group known, boolean arrived, long now) {
         Map<Integer, Long> held = new HashMap<>();
         Map<Integer, Long> wanted = new HashMap<>();

@@ -1,16 +1,16 @@
 package io.barrel.p2p.claim;
 
 /**
- * Tells any thread whether the loop of the node runs without pauses. It compares two clocks: the monotonic clock may
- * stand still while a virtual machine is suspended, and the wall clock may be set. A wall clock that is set forward by
- * more than the bound looks like a pause.
+ * Detects, for any thread, whether the node's loop has paused, as in a long GC. It checks two clocks: the monotonic
+ * clock may stop while a virtual machine is suspended, and the wall clock may be set. A wall clock that is set forward
+ * by more than the bound looks like a pause.
  */
 public final class Pulse {
 
-    /** How often the loop shows that it runs while this node holds something, in milliseconds. */
+    /** The heartbeat interval of the loop while this node holds a seat, in milliseconds. */
     static final long PERIOD_MILLIS = 250;
 
-    /** Other nodes take over no sooner than this after the last sign of life of a node. */
+    /** Other nodes take over no sooner than this after a node was last seen alive. */
     static final long PAUSE_MILLIS = 2_500;
 
     private volatile long beatMillis;
@@ -18,7 +18,7 @@ public final class Pulse {
 
     Pulse() {}
 
-    /** The loop runs. */
+    /** Records a heartbeat of the loop. */
     void beat(long now, long wallMillis) {
         beatMillis = now;
         beatWallMillis = wallMillis;

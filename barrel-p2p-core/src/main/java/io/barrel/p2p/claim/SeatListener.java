@@ -1,8 +1,8 @@
 package io.barrel.p2p.claim;
 
 /**
- * Is told which seats of a group this node gets and loses, in order. Called on the loop: must not block or run code of
- * the application.
+ * Receives the seats of a group that this node gets and loses, in order. Called on the loop: must not block or run
+ * application code.
  */
 public interface SeatListener {
 

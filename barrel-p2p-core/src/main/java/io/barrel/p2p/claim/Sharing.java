@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * With whom this node shares the name of a group. Immutable.
+ * Which other scopes and applications share the name of a group with this node. Immutable.
  *
  * @param usedWithoutScope whether a node without a scope takes part, of whatever application
  * @param earlierRelease whether a node of e3651f1 shares the name with this node
@@ -28,7 +28,7 @@ public record Sharing(boolean usedWithoutScope, boolean earlierRelease, Set<Stri
     /** A participant of any scope that is present. */
     record Party(NodeId node, Scope scope, boolean earlierRelease) {}
 
-    /** Works it out for a node with that scope. */
+    /** Computes it for a node with that scope. */
     static Sharing of(NodeId self, Scope own, Collection<Party> parties, Set<Scope> scopes) {
         boolean takesPart = parties.stream().anyMatch(party -> party.node().equals(self));
         boolean withoutScope = false;

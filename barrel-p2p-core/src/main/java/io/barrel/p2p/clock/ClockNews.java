@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Something to report about the clocks of the cluster.
+ * A report about clock skew in the cluster.
  *
  * @param subject whose clock it is about
  * @param right whether that clock is right again; false if it is wrong

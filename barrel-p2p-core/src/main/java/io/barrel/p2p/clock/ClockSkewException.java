@@ -1,6 +1,6 @@
 package io.barrel.p2p.clock;
 
-/** A stamp is too far ahead of this node's wall clock to be observed; either clock is wrong. */
+/** A timestamp is too far ahead of this node's wall clock to be observed; either clock is wrong. */
 public final class ClockSkewException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -18,12 +18,12 @@ public final class ClockSkewException extends RuntimeException {
         this.aheadMillis = aheadMillis;
     }
 
-    /** The refused stamp. */
+    /** The refused timestamp. */
     public long stamp() {
         return stamp;
     }
 
-    /** How far it is ahead of the wall clock; meaningless for a negative stamp. */
+    /** How far it is ahead of the wall clock; meaningless for a negative timestamp. */
     public long aheadMillis() {
         return aheadMillis;
     }

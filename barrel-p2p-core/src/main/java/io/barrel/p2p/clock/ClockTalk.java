@@ -7,16 +7,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides when to report that clocks differ: shortly after the first reading that differs, then again after ever longer
- * pauses; sooner if another node differs, or when it has become clear whose clock is wrong. That all agree again is
- * reported once.
+ * Rate-limits the reports of clock skew: one shortly after the first differing reading, then with exponential backoff;
+ * sooner if another node differs, or when it has become clear whose clock is wrong. Recovery is reported once.
  */
 final class ClockTalk {
 
     /** With one more reading it may be clear whose clock is wrong. */
     static final long SETTLE_MILLIS = 3_000;
 
-    /** The shortest pause between two reports, even if there is news. */
+    /** The min interval between two reports, even if something has changed. */
     static final long SHORTEST_PAUSE_MILLIS = 10_000;
 
     static final long FIRST_PAUSE_MILLIS = 60_000;

@@ -5,22 +5,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * Hybrid logical clock: stamps that follow the wall clock, never repeat, never go back, and come after every stamp that
+ * Hybrid logical clock: timestamps that follow the wall clock, never repeat, never go back, and come after every
+ * timestamp that
  * was {@linkplain #observe observed}. From Kulkarni, Demirbas, Madappa, Avva and Leone, "Logical Physical Clocks",
  * OPODIS 2014, algorithm of figure 5, with both parts packed in one {@code long} as its section 6 suggests.
  *
- * <p>A stamp is 48 bits of milliseconds since 1970 above 16 bits of counter. The topmost bit stays 0, so stamps are
+ * <p>A timestamp is 48 bits of milliseconds since 1970 above 16 bits of counter. The topmost bit stays 0, so
+ * timestamps are
  * compared as signed numbers and suffice until the year 6429. A full counter carries into the milliseconds.
  *
- * <p>Promised: stamps of one clock are unique and strictly increasing, over all threads. Not promised: that a greater
- * stamp of another node was made later, unless one was observed before the other was made.
+ * <p>Promised: timestamps of one clock are unique and strictly increasing, over all threads. Not promised: that a
+ * greater
+ * timestamp of another node was made later, unless one was observed before the other was made.
  *
- * <p>Safe for use by any thread; no locks.
+ * <p>Thread-safe; no locks.
  */
 public final class HybridClock {
 
-    // The algorithm keeps (l, c): l the greatest wall time heard of, c a counter among equal l. Packed as l << 16 | c,
-    // the paper's case distinction is one maximum: the successor of the greatest stamp seen, or the wall clock if that
+    // The algorithm keeps (l, c): l the greatest wall time observed, c a counter among equal l. Packed as l << 16 | c,
+    // the paper's case distinction is one maximum: the successor of the greatest timestamp seen, or the wall clock if
+    // that
     // is ahead.
 
     private static final int COUNTER_BITS = 16;
@@ -32,10 +36,10 @@ public final class HybridClock {
     private final AtomicLong last = new AtomicLong();
 
     /**
-     * A clock that has seen no stamp.
+     * A clock that has seen no timestamp.
      *
      * @param wallMillis milliseconds since 1970; may step back
-     * @param maxSkew how far a stamp may be ahead of {@code wallMillis} to be observed; not negative
+     * @param maxSkew how far a timestamp may be ahead of {@code wallMillis} to be observed; not negative
      */
     public HybridClock(LongSupplier wallMillis, Duration maxSkew) {
         if (maxSkew.isNegative()) {
@@ -45,16 +49,16 @@ public final class HybridClock {
         this.maxSkewMillis = Math.min(maxSkew.toMillis(), MAX_MILLIS);
     }
 
-    /** A stamp greater than every stamp this clock made or observed. */
+    /** A timestamp greater than every timestamp this clock made or observed. */
     public long now() {
         return successorOf(0);
     }
 
     /**
-     * Takes in a stamp made elsewhere.
+     * Takes in a timestamp made elsewhere.
      *
-     * @return a stamp of this clock, greater than {@code stamp} and than every stamp it made or observed
-     * @throws ClockSkewException if the stamp is not {@link #acceptable}; the clock has not moved
+     * @return a timestamp of this clock, greater than {@code stamp} and than every timestamp it made or observed
+     * @throws ClockSkewException if the timestamp is not {@link #acceptable}; the clock has not moved
      */
     public long observe(long stamp) {
         if (!acceptable(stamp)) {
@@ -64,7 +68,8 @@ public final class HybridClock {
     }
 
     /**
-     * Whether {@link #observe} takes the stamp: it is not negative and at most {@code maxSkew} ahead of the wall clock,
+     * Whether {@link #observe} takes the timestamp: it is not negative and at most {@code maxSkew} ahead of the wall
+     * clock,
      * or not greater than {@link #highWater}, which it cannot move.
      */
     public boolean acceptable(long stamp) {
@@ -72,21 +77,23 @@ public final class HybridClock {
     }
 
     /**
-     * Whether a stamp lies in the future: more than {@code maxSkew} ahead of the wall clock. Some clock was wrong when
+     * Whether a timestamp lies in the future: more than {@code maxSkew} ahead of the wall clock. Some clock was wrong
+     * when
      * it was made.
      */
     public boolean isAhead(long stamp) {
         return aheadMillis(stamp) > maxSkewMillis;
     }
 
-    /** Whether a stamp is later than another. A stamp from the future counts as earlier than all others. */
+    /** Whether a timestamp is later than another. A timestamp from the future counts as earlier than all others. */
     public boolean isLater(long stamp, long other) {
         boolean ahead = isAhead(stamp);
         return ahead == isAhead(other) ? stamp > other : !ahead;
     }
 
     /**
-     * Continues from the wall clock if the latest stamp {@linkplain #isAhead lies in the future}: the wall clock was
+     * Continues from the wall clock if the latest timestamp {@linkplain #isAhead lies in the future}: the wall clock
+     * was
      * ahead and has been corrected.
      */
     public void forgetFuture() {
@@ -94,7 +101,7 @@ public final class HybridClock {
     }
 
     /**
-     * The latest stamp that is {@link #acceptable} because of the wall clock alone: the end of the millisecond
+     * The latest timestamp that is {@link #acceptable} because of the wall clock alone: the end of the millisecond
      * {@code maxSkew} ahead.
      */
     public long limit() {
@@ -102,10 +109,11 @@ public final class HybridClock {
     }
 
     /**
-     * Continues from a stamp that was saved on disk: every later stamp is greater. Not bounded by {@code maxSkew},
-     * because the wall clock may have stepped back since. Does nothing if the clock is already past that stamp.
+     * Continues from a timestamp that was saved on disk: every later timestamp is greater. Not bounded by
+     * {@code maxSkew},
+     * because the wall clock may have stepped back since. Does nothing if the clock is already past that timestamp.
      *
-     * @param stamp a stamp of this node, not negative
+     * @param stamp a timestamp of this node, not negative
      */
     public void advanceTo(long stamp) {
         if (stamp < 0) {
@@ -114,27 +122,27 @@ public final class HybridClock {
         last.accumulateAndGet(stamp, Math::max);
     }
 
-    /** The greatest stamp made, observed or advanced to; 0 if none. */
+    /** The greatest timestamp made, observed or advanced to; 0 if none. */
     public long highWater() {
         return last.get();
     }
 
-    /** The milliseconds since 1970 of a stamp. */
+    /** The milliseconds since 1970 of a timestamp. */
     public static long millis(long stamp) {
         return stamp >>> COUNTER_BITS;
     }
 
-    /** The counter of a stamp, 0 to 65,535. */
+    /** The counter of a timestamp, 0 to 65,535. */
     public static int counter(long stamp) {
         return (int) (stamp & COUNTER_MASK);
     }
 
-    /** A stamp that many milliseconds later, but at most the latest possible one. */
+    /** A timestamp that many milliseconds later, but at most the latest possible one. */
     public static long later(long stamp, long millis) {
         return stamp(Math.min(millis(stamp), MAX_MILLIS - millis) + millis);
     }
 
-    /** The first stamp of a millisecond. */
+    /** The first timestamp of a millisecond. */
     public static long stamp(long millis) {
         return Math.max(0, Math.min(millis, MAX_MILLIS)) << COUNTER_BITS;
     }
@@ -154,7 +162,7 @@ public final class HybridClock {
         }
     }
 
-    /** How many milliseconds a stamp is ahead of the wall clock; negative if it is behind. */
+    /** How many milliseconds a timestamp is ahead of the wall clock; negative if it is behind. */
     public long aheadMillis(long stamp) {
         return millis(stamp) - millis(stamp(wallMillis.getAsLong()));
     }

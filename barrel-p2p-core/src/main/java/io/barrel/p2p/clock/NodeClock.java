@@ -6,14 +6,14 @@ import java.util.function.LongSupplier;
 /**
  * The time of day that a node uses, normally that of its wall clock. If the wall clock is set back by more than others
  * tolerate, and the clocks of other nodes contradict it, the node keeps to its former time until they agree with the
- * wall clock or no other clock has been read lately. So a clock that is set wrong under a running node does no harm,
+ * wall clock or no other clock has been read lately. So a clock that is set wrong under a running node is harmless,
  * and a clock that is set right is noticed once most nodes have the right time.
  *
- * <p>Not safe for use by several threads.
+ * <p>Not thread-safe.
  */
 public final class NodeClock {
 
-    /** Each look for news compares all clocks. */
+    /** Each check for a report compares all clocks. */
     private static final long NEWS_PERIOD_MILLIS = 1_000;
 
     private final LongSupplier wallMillis;
@@ -46,7 +46,7 @@ public final class NodeClock {
         this.known = known;
     }
 
-    /** The time of day when it was last looked at, in milliseconds since 1970. */
+    /** The time of day at the last check, in milliseconds since 1970. */
     public long millis() {
         return begun ? taken + now : Math.max(wallMillis.getAsLong(), known);
     }
@@ -57,7 +57,7 @@ public final class NodeClock {
     }
 
     /**
-     * Looks at the wall clock.
+     * Checks the wall clock.
      *
      * @param when monotonic time in milliseconds
      * @return by how many milliseconds it is behind the time used so far, if the wall clock is found to be right;
@@ -92,7 +92,7 @@ public final class NodeClock {
         return setBack;
     }
 
-    /** Whether the wall clock had been set when it was last looked at, so that other nodes should be told. */
+    /** Whether the wall clock had stepped at the last check, so that other nodes should be notified. */
     public boolean hasStepped() {
         return stepped;
     }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 final class PeerClocks {
 
-    /** The most clocks that are remembered; the one that was read longest ago is forgotten first. */
+    /** Max clocks that are remembered; the one that was read longest ago is forgotten first. */
     static final int MAX_READINGS = 64;
 
     /** How long a reading counts, in milliseconds. */
@@ -65,7 +65,7 @@ final class PeerClocks {
         }
     }
 
-    /** This node's monotonic clock may have stood still, so that earlier readings mean nothing. */
+    /** This node's monotonic clock may have been suspended, so that earlier readings are invalid. */
     void clear() {
         readings.clear();
         proven.clear();

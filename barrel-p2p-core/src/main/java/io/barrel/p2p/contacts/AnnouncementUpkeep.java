@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps this node announced where others look for contacts, from its start until it leaves. Any thread. */
+/** Keeps this node registered with the discovery backends, from its start until it leaves. Any thread. */
 public final class AnnouncementUpkeep {
 
     /** How long the start waits until the node is announced, because a file server may not answer at all. */
@@ -118,8 +118,7 @@ public final class AnnouncementUpkeep {
     }
 
     /**
-     * Discovery is told if possible: a node that stops has withdrawn its announcement, or others find out that it is
-     * gone.
+     * Best effort: a node that stops has withdrawn its announcement, or others find out that it is gone.
      */
     private void inBackground(Runnable task) {
         try {

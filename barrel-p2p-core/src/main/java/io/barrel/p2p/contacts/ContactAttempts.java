@@ -72,7 +72,7 @@ final class ContactAttempts {
                 .add(new Contact(contact.node(), contact.address()));
     }
 
-    /** Discovery could not be asked, or a part of it. */
+    /** The look-up failed for discovery as a whole, or for one backend. */
     void lookupFailed(String what, String reason) {
         if (lookups.size() < KEPT) {
             lookups.put(what, reason);
@@ -108,7 +108,7 @@ final class ContactAttempts {
         return String.join("; ", parts);
     }
 
-    /** The same as a value that does not change. */
+    /** An immutable snapshot of these results. */
     TriedContacts now() {
         Map<String, String> reasons = new LinkedHashMap<>();
         failures.forEach((reason, alike) -> alike.contacts.forEach(contact -> reasons.put(contact, reason)));

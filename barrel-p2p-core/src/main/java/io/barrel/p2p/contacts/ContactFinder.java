@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a source for contacts, off the loop, and dials them as they become known until one answers. Confined to the
- * loop, except for the look-up.
+ * Looks up contacts (seed nodes) off the loop, and dials them as they become known until one responds. Confined to
+ * the loop, except for the look-up.
  */
 public final class ContactFinder {
 
@@ -54,7 +54,7 @@ public final class ContactFinder {
 
     private static final long DIAL_BOUND = 3_000;
 
-    /** As many as begin within the bound of one. */
+    /** As many as start within one dial timeout. */
     private static final int MAX_IN_FLIGHT = (int) (BURST * DIAL_BOUND / BURST_STAGGER);
 
     private static final long SELF_SKIPPED = 300_000;
@@ -97,7 +97,7 @@ public final class ContactFinder {
     /**
      * A finder.
      *
-     * @param self this node, with its present address
+     * @param self this node, with its current address
      * @param dialler starts a dial, whose result is passed to {@link #linkUp} or {@link #dialFailed}
      * @param linked the peer of that name if a link to it is up
      */
@@ -157,8 +157,8 @@ public final class ContactFinder {
     }
 
     /**
-     * Whether a search has ended with a contact there before; the last 1,024 are known. One that answers after another was not joined through, and may belong to
-     * another part of the cluster.
+     * Whether a search has ended with a contact there before; the last 1,024 are remembered. One that responds after
+     * another was not joined through, and may be in another network partition.
      */
     boolean hasReached(PeerAddress address) {
         return reachedAddresses.contains(address);
@@ -218,7 +218,7 @@ public final class ContactFinder {
         private boolean lookedUp;
         private boolean done;
         private long firstDial = -1;
-        /** Whether the next contact has to wait for its turn. */
+        /** Whether the next contact must wait for the stagger delay. */
         private boolean waits;
 
         Search(Predicate<Contact> skip, Outcome outcome) {

@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that a node has not joined a cluster, and why: after ten seconds, then after ever longer pauses. On the loop.
+ * Logs that a node has not joined a cluster, and why: after ten seconds, then with exponential backoff. On the loop.
  */
 final class JoinReport {
 
@@ -44,7 +44,7 @@ final class JoinReport {
         this.attempts = attempts;
     }
 
-    /** Whether the node has no neighbour and looks for one, and whether its last neighbours have left in order. */
+    /** Whether the node has no neighbour and looks for one, and whether its last neighbours have left gracefully. */
     void follow(boolean apart, boolean peersLeft) {
         this.peersLeft = peersLeft;
         if (apart && next == null) {

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Finds endpoint files whose nodes are gone. A node is gone if the roster, which remembers dead members for a day, does
- * not have it, and nothing answers at its address. A node without neighbours does not decide that, because it may be
- * cut off itself. Confined to the loop.
+ * Removes the stale endpoint files of nodes that are gone. A node is gone if the roster, which remembers dead members
+ * for a day, does not have it, and nothing responds at its address. A node without neighbours removes nothing,
+ * because it may be partitioned itself. Confined to the loop.
  */
 public final class Leftovers {
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds a contact for a node to join through, and passes it to the membership machine. Confined to the loop. */
+/** Finds a contact (seed node) to join through, and passes it to the membership machine. Confined to the loop. */
 public final class OverlayContacts {
 
     private static final Logger log = LoggerFactory.getLogger(OverlayContacts.class);
@@ -49,7 +49,7 @@ public final class OverlayContacts {
     /** The results of the search that keeps a node with neighbours from its first synchronization. */
     private volatile TriedContacts outnumbering = TriedContacts.NONE;
 
-    /** Takes the result of a search that has found nobody. */
+    /** Notified when a search has reached no contact. */
     @FunctionalInterface
     public interface Exhausted {
 
@@ -70,7 +70,7 @@ public final class OverlayContacts {
      * @param adviceWhenAlone what to log if the source has no contact at all
      * @param membership only read here
      * @param feed passes inputs to membership, on the loop
-     * @param exhausted is told when all contacts were tried in vain
+     * @param exhausted notified when all contacts have failed
      */
     public OverlayContacts(
             NodeId self,
@@ -94,10 +94,10 @@ public final class OverlayContacts {
     }
 
     /**
-     * Follows the state of the node.
+     * The state of the node has changed.
      *
      * @param apart whether it has no neighbour and looks for one
-     * @param peersLeft whether its last neighbours have left in order
+     * @param peersLeft whether its last neighbours have left gracefully
      * @param active whether a node is an active peer
      * @param views its views, for those whose joins have succeeded
      */
@@ -192,7 +192,7 @@ public final class OverlayContacts {
     }
 
     /**
-     * Tries a contact that was never met and is not a member, because it may belong to another part of the cluster.
+     * Tries a contact that was never reached and is not a member, because it may be in another network partition.
      *
      * @param beforeSync whether the first synchronization waits for the result
      */

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One or several messages of the application, for whose result it waits. */
+/** An outbound message of the application, or a batch of them, whose result it awaits. */
 abstract class ApplicationCall extends Call {
 
     ApplicationCall(

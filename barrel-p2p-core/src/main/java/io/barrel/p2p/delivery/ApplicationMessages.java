@@ -27,13 +27,13 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Messages between the application and its node: those it sends, and those for its handlers. */
+/** Connects the messaging API to the protocol: submits outbound messages, and dispatches inbound ones to handlers. */
 public final class ApplicationMessages implements MessagingPort {
 
-    /** How many messages may be under way. */
+    /** How many messages may be in flight. */
     static final int MAX_PENDING = 65_536;
 
-    /** How often it looks how full queues are, while messages are under way, in milliseconds. */
+    /** How often queue utilization is sampled while messages are in flight, in milliseconds. */
     static final long LOOK_MILLIS = 1_000;
 
     /** How long it may take to link two nodes again. */
@@ -53,10 +53,10 @@ public final class ApplicationMessages implements MessagingPort {
     private volatile double queues;
 
     /**
-     * Creates it without messages.
+     * Creates an instance with no messages.
      *
      * @param machine takes inputs, on the loop
-     * @param fullestQueue how much of the fullest queue of the exchange is taken, on the loop
+     * @param fullestQueue the highest utilization among the send queues; called on the loop
      */
     public ApplicationMessages(
             MessagingParts parts,
@@ -101,18 +101,18 @@ public final class ApplicationMessages implements MessagingPort {
         return pool;
     }
 
-    /** Sends messages that go together. On the loop. */
+    /** Sends a batch of one-way messages. On the loop. */
     void submit(Call run) {
         feed(new ExchangeInput.Submit(run));
     }
 
-    /** A request for a message that was to go together with others. On the loop. */
+    /** A call for one message of a batch that had to be split. On the loop. */
     Request<ByteBuffer> request(NodeId to, String address, ByteBuffer payload, long timeoutMillis, Cast cast) {
         MessageCall call = new MessageCall(this, to, address, payload, Map.of(), false, timeoutMillis);
         return new Request<>(requests, call, limit, cast.size, cast);
     }
 
-    /** Links this node to another one, by a message that asks nothing. */
+    /** Links this node to another one by sending an empty request. */
     public CompletableFuture<ByteBuffer> reach(NodeId node) {
         return submit(node, StreamPort.ADDRESS, ByteBuffer.allocate(0), Map.of(), true, REACH_MILLIS);
     }
@@ -123,12 +123,15 @@ public final class ApplicationMessages implements MessagingPort {
                 limit.taken(), inboxes.handling(), parts.handlers().size());
     }
 
-    /** How many of those that may be under way are, from 0 to 1. Any thread. */
+    /** Utilization of the in-flight limit, from 0 to 1. Any thread. */
     public double fullness() {
         return limit.fullness();
     }
 
-    /** How much of the fullest queue to one address of one node is taken, from 0 to 1, as it was within the last second. Any thread. */
+    /**
+     * The highest utilization of a queue to one address of one node, from 0 to 1, sampled within the last second. Any
+     * thread.
+     */
     public double fullestQueue() {
         return queues;
     }
@@ -158,7 +161,7 @@ public final class ApplicationMessages implements MessagingPort {
         inboxes.relieve();
     }
 
-    /** Carries out what the exchange asks of the application. On the loop. */
+    /** Applies an output of the messaging protocol. On the loop. */
     public void carryOut(ExchangeOutput output) {
         if (output instanceof ExchangeOutput.Deliver deliver) {
             inboxes.deliver(deliver.delivery());
@@ -177,7 +180,7 @@ public final class ApplicationMessages implements MessagingPort {
         }
     }
 
-    /** Completes a request. Its reply takes memory until the application has had it. */
+    /** Completes a request. Its reply counts against the memory budget until the application has received it. */
     void pass(ByteBuffer reply, Request<ByteBuffer> request) {
         if (reply.remaining() <= Memory.OBJECTS) {
             request.complete(reply);

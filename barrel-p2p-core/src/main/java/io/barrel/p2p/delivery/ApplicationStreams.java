@@ -37,7 +37,7 @@ public final class ApplicationStreams implements StreamPort {
 
     private static final long TICK = 1_000;
 
-    /** For how long a node that is not linked any more is dialled before its streams end, in milliseconds. */
+    /** How long a disconnected peer is redialled before its streams fail, in milliseconds. */
     private static final long LINK_AGAIN = 10_000;
 
     /** How many streams may be about to begin. */
@@ -68,7 +68,7 @@ public final class ApplicationStreams implements StreamPort {
     private boolean stopped;
 
     /**
-     * Creates it without streams.
+     * Creates an instance with no streams.
      *
      * @param memory for what this node sends, of which streams take a part
      * @param links the link to a node that carries frames now
@@ -188,14 +188,14 @@ public final class ApplicationStreams implements StreamPort {
         return frame.isPresent();
     }
 
-    /** The streams with a node. If there are none, these are not kept: they only tell the node so. */
+    /** The streams with a peer. If there are none, a temporary instance that only answers with a reset. */
     private StreamParty party(NodeId peer) {
         StreamParty party = parties.get(peer);
         return party == null ? new StreamParty(owner, peer, links.apply(peer).orElse(null)) : party;
     }
 
     /**
-     * A lane of the link to a node has room.
+     * A lane of the link to a node is writable again.
      *
      * @param lane 0 to {@link Link#STREAM_LANES} - 1
      */
@@ -252,7 +252,7 @@ public final class ApplicationStreams implements StreamPort {
         return party != null && party.size() > 0;
     }
 
-    /** Whether a node has not confirmed what was sent to it. */
+    /** Whether a node has unacknowledged data. */
     public boolean awaitsReceipt(NodeId peer) {
         StreamParty party = parties.get(peer);
         return party != null && party.awaitsReceipt();

@@ -4,10 +4,10 @@ import io.barrel.p2p.loop.AwaitedFuture;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A small message without a reply, and the future that tells when it has arrived. */
+/** A small one-way message in a batch, and the future that completes on its delivery. */
 final class Cast extends AwaitedFuture<ByteBuffer> {
 
-    /** What it takes of the limits, in bytes. */
+    /** Its charge against the limits, in bytes. */
     final int size;
 
     /** How many there are up to this one. */
@@ -16,11 +16,11 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
     /** The sum of the lengths of their payloads. */
     final int bytes;
 
-    /** The one before it in a run, until the loop takes them; then the one after it. */
+    /** The previous message of the batch until the loop seals it; then the next one. */
     private @Nullable Cast neighbour;
 
     /**
-     * A message of a run.
+     * A message of a batch.
      *
      * @param before the one before it; null for the first
      * @param length of its payload
@@ -33,7 +33,7 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
         this.bytes = before == null ? length : before.bytes + length;
     }
 
-    /** Turns the order of all up to this one, and returns the first. Takes no memory. */
+    /** Reverses the list up to this message, and returns the first. Does not allocate. */
     Cast first() {
         Cast first = this;
         Cast before = neighbour;
@@ -47,13 +47,13 @@ final class Cast extends AwaitedFuture<ByteBuffer> {
         return first;
     }
 
-    /** The one after it, once the order is turned; null for the last. */
+    /** The next message, once the list is reversed; null for the last. */
     @Nullable
     Cast next() {
         return neighbour;
     }
 
-    /** As {@link #next}. This one does not keep it in memory from now on, because the application may keep this future. */
+    /** As {@link #next}, and drops the reference, because the application may retain this future. */
     @Nullable
     Cast leave() {
         Cast next = neighbour;

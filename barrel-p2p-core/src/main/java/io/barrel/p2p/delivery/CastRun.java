@@ -18,10 +18,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Small messages without a reply to one address. Threads add to them until the loop takes them, and then they go together. */
+/** A batch of small one-way messages to one address. Threads append to it until the loop seals and sends it. */
 final class CastRun extends LoopTask {
 
-    /** In place of the last message when the loop has taken them. */
+    /** Sentinel in place of the last message once the batch is sealed. */
     private static final Cast TAKEN = new Cast(null, 0, 0);
 
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -35,13 +35,16 @@ final class CastRun extends LoopTask {
     private final AtomicReference<Cast> last;
     private final long startNanos = System.nanoTime();
 
-    /** Has the payloads, until the loop takes them. */
+    /** Holds the payloads until the batch is sealed. */
     private volatile @Nullable RunWriter writer;
 
-    /** The room that was wanted before the loop took them, in bytes; 0 if only one came. Guarded by this, which the loop never locks. */
+    /**
+     * The capacity requested before the batch was sealed, in bytes; 0 if it has one message. Guarded by this, which the
+     * loop never locks.
+     */
     private int wanted;
 
-    /** The first message, from when the loop has taken them until their futures are completed. */
+    /** The first message, from sealing until the futures are completed. */
     private @Nullable Cast first;
 
     private int count;
@@ -50,7 +53,7 @@ final class CastRun extends LoopTask {
     /** From when it is sent until it has ended. */
     private @Nullable Together call;
 
-    /** A run with its first message. */
+    /** A batch with its first message. */
     CastRun(
             ApplicationMessages messages,
             Requests requests,
@@ -78,8 +81,8 @@ final class CastRun extends LoopTask {
     /**
      * Adds a copy of a message. Any thread.
      *
-     * @param size what it takes of the limits, in bytes
-     * @return null if there is no room for it, or the loop has taken the others
+     * @param size its charge against the limits, in bytes
+     * @return null if the batch is full or sealed
      */
     synchronized @Nullable Cast add(ByteBuffer payload, int size) {
         RunWriter open = writer;
@@ -96,12 +99,15 @@ final class CastRun extends LoopTask {
         return last.compareAndSet(before, cast) ? cast : null;
     }
 
-    /** How many bytes are likely to follow the first message of the next run: none if only one came for this one. Any thread. */
+    /**
+     * How many bytes are likely to follow the first message of the next batch: none if this one had only one. Any
+     * thread.
+     */
     synchronized int expected() {
         return 2 * wanted;
     }
 
-    /** Sends the messages. On the loop, which must know of an {@link Error}. */
+    /** Sends the batch on the loop. An {@link Error} is rethrown, so that the loop sees it. */
     @Override
     public void run() {
         try {
@@ -136,12 +142,12 @@ final class CastRun extends LoopTask {
     }
 
     private void fail(Throwable failure) {
-        // The same for all: this takes no memory for each.
+        // One shared instance, to avoid an allocation per message.
         CompletionException shown = new CompletionException(failure);
         settle(cast -> cast.completeExceptionally(shown));
     }
 
-    /** Completes the futures: by the thread that waits if there is only one message, else a few on each of other threads. */
+    /** Completes the futures: on the waiting thread if there is only one message, else in chunks off the loop. */
     private void settle(Consumer<Cast> completion) {
         if (isEnded()) {
             return;
@@ -188,7 +194,7 @@ final class CastRun extends LoopTask {
         }
     }
 
-    /** The messages as the exchange has them. */
+    /** The batch as one call of the messaging protocol. */
     final class Together extends ApplicationCall {
 
         Together(ByteBuffer payload, @Nullable PooledBuffer pooled) {
@@ -214,11 +220,11 @@ final class CastRun extends LoopTask {
             });
         }
 
-        /** They must be sent one by one. On the loop. */
+        /** Splits the batch into single messages. On the loop. */
         void divide(ByteBuffer run) {
             for (Cast cast = first; cast != null; cast = first) {
                 ByteBuffer payload = Objects.requireNonNull(Run.next(run));
-                // If there is no memory for it, it fails with this run, and so do those after it.
+                // If there is no memory for it, it fails with this batch, and so do those after it.
                 Request<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, cast);
                 first = cast.leave();
                 count--;

@@ -8,10 +8,10 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** Gathers small messages without a reply to the same address until the loop takes them. Any thread; never blocks. */
+/** Batches small one-way messages to the same address until the loop picks them up. Any thread; never blocks. */
 final class Casts {
 
-    /** How many addresses may have a run to which threads add; others share a place. */
+    /** Number of slots for open batches; addresses may share a slot. */
     private static final int PLACES = 64;
 
     private final ApplicationMessages messages;
@@ -19,9 +19,9 @@ final class Casts {
     private final Limit limit;
 
     /**
-     * The run that was given to the loop last for the addresses of a place, or another object. A run is put here after it was given to the
-     * loop, and only if nobody else has put something here since before it was made. So the loop takes what a thread finds here after all that this
-     * thread sent to the address before.
+     * Per slot, the batch submitted last, or a marker object. A batch is stored here after it was submitted, and only
+     * if the slot is unchanged since before the batch was created. So a batch that a thread finds here is processed
+     * after everything that this thread sent to the address before.
      */
     private final AtomicReferenceArray<Object> latest = new AtomicReferenceArray<>(PLACES);
 
@@ -34,7 +34,7 @@ final class Casts {
     /**
      * Sends a message behind all that this thread sent to that address.
      *
-     * @param size what it has taken of the limit, which is given back if this fails
+     * @param size its charge against the limit, which is released if this fails
      */
     CompletableFuture<ByteBuffer> send(NodeId to, String address, ByteBuffer payload, int size, long timeoutMillis) {
         int place = place(to, address);
@@ -63,7 +63,10 @@ final class Casts {
         return requests.awaitable(cast);
     }
 
-    /** This thread has given another message for that address to the loop. Those that it sends from now on must come after it. */
+    /**
+     * This thread has submitted an unbatched message to that address. Its later messages must not join an earlier
+     * batch.
+     */
     void passed(NodeId to, String address) {
         latest.set(place(to, address), new Object());
     }

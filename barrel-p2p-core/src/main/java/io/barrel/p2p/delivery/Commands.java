@@ -18,19 +18,22 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** The commands of the application for replicated parts, and their answers. On the loop, except {@link #tell} and {@link #fullness}. */
+/**
+ * Queues the application's commands for replicated state, applies them in batches and completes their futures. On the
+ * loop, except {@link #tell} and {@link #fullness}.
+ */
 public final class Commands {
 
-    /** How many commands may be under way. */
+    /** How many commands may be in flight. */
     static final int MOST = 65_536;
 
-    /** How many are carried out before other work of the loop has its turn, at most. */
+    /** Maximum batch size, after which the loop does other work. */
     static final int TURN = 16;
 
-    /** At least so many are: each portion is a broadcast. */
+    /** Minimum batch size: each batch is one broadcast. */
     private static final int FEWEST = 4;
 
-    /** If a portion takes longer, as while the JVM has not compiled the code, the next is half as large. In microseconds. */
+    /** If a batch takes longer, as before JIT compilation, the next is half as large. In microseconds. */
     private static final long LONGEST_MICROS = 1_000;
 
     private final NodeId self;
@@ -41,25 +44,25 @@ public final class Commands {
     private final IdentityHashMap<Command, Request<Answer>> waiting = new IdentityHashMap<>();
     private final Loop loop;
 
-    /** Those that were not carried out yet, because too many came at once. */
+    /** Commands deferred because too many arrived at once. */
     private final Deque<Held> held = new ArrayDeque<>();
 
-    /** How many were carried out one by one since the last turn of the loop in which none came. */
+    /** How many were applied individually since the last loop iteration in which none arrived. */
     private int taken;
 
-    /** Whether one has come in this turn of the loop. */
+    /** Whether a command has arrived in this loop iteration. */
     private boolean came;
 
-    /** How many of those that are held are carried out in the next turn. */
+    /** Size of the next batch of deferred commands. */
     private int portion = TURN;
 
     private record Held(Command command, Request<Answer> request) {}
 
     /**
-     * Creates it without commands.
+     * Creates an instance with no commands.
      *
      * @param machine takes inputs, on the loop
-     * @param memory for what they bring
+     * @param memory for their payloads
      */
     public Commands(NodeId self, Loop loop, Requests requests, Consumer<NodeInput> machine, Memory memory) {
         this.self = self;
@@ -69,12 +72,12 @@ public final class Commands {
         this.limit = new Limit("changes", MOST, memory.changes(), memory.sent());
     }
 
-    /** How many of those that may be under way are, from 0 to 1. Any thread. */
+    /** Utilization of the in-flight limits, from 0 to 1. Any thread. */
     public double fullness() {
         return Math.max(limit.fullness(), own.fullness());
     }
 
-    /** Gives a command to its part. Any thread; the future always completes. */
+    /** Submits a command to its replicated state. Any thread; the future always completes. */
     public CompletableFuture<Answer> tell(Command command) {
         return requests.submit(
                 command.mustBeTaken() ? own : limit,
@@ -100,7 +103,9 @@ public final class Commands {
         }
     }
 
-    /** While more keep coming, they are held. That takes little time, so other tasks in the same queue are not delayed by them. */
+    /**
+     * While commands keep arriving they are deferred. That is cheap, so other tasks in the same queue are not delayed.
+     */
     private void nextTurn() {
         if (!came && held.isEmpty()) {
             taken = 0;
@@ -116,7 +121,7 @@ public final class Commands {
         }
     }
 
-    /** Carries out some that were held, together, so that the other nodes get them in one broadcast. */
+    /** Applies a batch of deferred commands, so that the other nodes get them in one broadcast. */
     private void proceed() {
         List<Command> next = new ArrayList<>();
         while (next.size() < portion && !held.isEmpty()) {
@@ -127,14 +132,14 @@ public final class Commands {
         machine.accept(new NodeInput.Told(next));
     }
 
-    /** Carries out all that were held, because the node leaves. */
+    /** Applies all deferred commands, because the node leaves. */
     public void finish() {
         while (!held.isEmpty()) {
             proceed();
         }
     }
 
-    /** A part has answered a command. */
+    /** The replicated state has returned the result of a command. */
     public void answered(PartOutput.Answered answered) {
         Request<Answer> request = waiting.remove(answered.command());
         if (request != null) {

@@ -47,7 +47,7 @@ public final class EventDispatcher {
         tell(listeners, event);
     }
 
-    /** Queues another kind of news for its own listeners, in order with events. Any thread, never blocks. */
+    /** Queues another kind of notification for its own listeners, in order with events. Any thread, never blocks. */
     public <T> void tell(Collection<Consumer<? super T>> to, T news) {
         try {
             executor.execute(() -> deliver(to, news));

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Calls handlers, and turns what they return or throw into answers. Any thread. */
+/** Invokes message handlers, and converts their results and exceptions into responses. Any thread. */
 final class HandlerCalls {
 
     // The documented name of the logger.
@@ -29,7 +29,7 @@ final class HandlerCalls {
     /**
      * Calls these handlers.
      *
-     * @param post takes answers that are there later than the handler returns, from any thread
+     * @param post receives responses that complete after the handler has returned, from any thread
      */
     HandlerCalls(Handlers handlers, Consumer<ExchangeInput> post) {
         this.handlers = handlers;
@@ -39,8 +39,8 @@ final class HandlerCalls {
     /**
      * Passes a message to its handler.
      *
-     * @param message that of the delivery, or the next one if that is a run
-     * @return the answer if there is one when the handler returns; null if not, or if none is wanted
+     * @param message that of the delivery, or the next one if that is a batch
+     * @return the response if it is ready when the handler returns; null if not, or if none is wanted
      */
     @Nullable
     ExchangeInput call(Delivery delivery, Message message) {
@@ -68,7 +68,7 @@ final class HandlerCalls {
         }
     }
 
-    /** Takes what a handler has promised. */
+    /** Receives the result of the handler's stage. */
     private final class Reply implements BiConsumer<@Nullable ByteBuffer, @Nullable Throwable> {
 
         private final Delivery delivery;
@@ -91,7 +91,7 @@ final class HandlerCalls {
             post.accept(made);
         }
 
-        /** The answer; null if it comes later and is posted then. */
+        /** The response; null if it completes later and is posted then. */
         synchronized @Nullable ExchangeInput orLater() {
             late = true;
             return answer;
@@ -110,7 +110,7 @@ final class HandlerCalls {
         return new ExchangeInput.Replied(delivery, payload.asReadOnlyBuffer());
     }
 
-    /** Logs that a message could not be handled, and tells the caller. */
+    /** Logs that a message could not be handled, and creates the response for the caller. */
     static ExchangeInput failed(Delivery delivery, Throwable thrown, Level level) {
         Message message = delivery.message();
         HandlerFailure failure = HandlerFailure.of(thrown);

@@ -23,15 +23,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * Messages on their way to handlers: those of one conversation one after the other, unless the handler takes them in any
- * order, and those of several at the same time. The exchange limits how many wait.
+ * Dispatches inbound messages to handlers, with a mailbox per conversation. The messages of one conversation run
+ * sequentially, unless the handler is unordered; conversations run concurrently. The messaging protocol bounds how
+ * many are queued.
  */
 final class Inboxes {
 
-    /** After so many messages of a conversation, and the rest of a run, the thread turns to another one that waits. */
+    /**
+     * After so many messages of a conversation, and the rest of a batch, the thread yields to a waiting conversation.
+     */
     private static final int SLICE = 64;
 
-    /** It also does after so long, in milliseconds, between the messages of a run, too. */
+    /** It also yields after this time slice, in milliseconds, even within a batch. */
     private static final long SLICE_MILLIS = 5;
 
     private final Handlers handlers;
@@ -45,20 +48,24 @@ final class Inboxes {
     private final AtomicInteger beside = new AtomicInteger();
     private final int threads;
 
-    /** How many open inboxes have messages that other handlers wait for. Used by the loop only. */
+    /** How many open mailboxes have messages that other handlers wait for. Used by the loop only. */
     private int awaitedInboxes;
 
-    /** Inboxes that wait for a thread. A conversation whose messages have an inbox each gets no more turns than another. */
+    /**
+     * Mailboxes that wait for a thread. A conversation with a mailbox per message gets no larger share than another.
+     */
     private final FairQueue<Inbox> ready = new FairQueue<>(inbox -> inbox.conversation);
 
-    /** How many tasks the executor has beyond the inboxes in {@link #ready}, because another thread has taken theirs. */
+    /**
+     * How many tasks the executor has beyond the mailboxes in {@link #ready}, because another thread has taken theirs.
+     */
     private final AtomicInteger spare = new AtomicInteger();
 
-    /** Whether an inbox was given an additional thread and has not begun. */
+    /** Whether a mailbox was given an extra thread and has not started. */
     private volatile boolean relieving;
 
     /**
-     * Creates it without messages.
+     * Creates an instance with no messages.
      *
      * @param post takes the results of messages, from any thread
      */
@@ -91,7 +98,7 @@ final class Inboxes {
     }
 
     /**
-     * Has a message handled at once, out of order. On the loop.
+     * Handles a nested request immediately, out of order. On the loop.
      *
      * @param first whether it was not delivered before
      */
@@ -123,8 +130,8 @@ final class Inboxes {
     }
 
     /**
-     * If the handlers on all threads wait for replies, gives an additional thread to a conversation that other handlers
-     * wait for, because it may be the one that they all wait for. On the loop, after each input.
+     * If all handler threads are blocked on replies, gives an extra thread to a conversation that other handlers wait
+     * for, because it may be the one that blocks them all. On the loop, after each input.
      */
     void relieve() {
         boolean possible =
@@ -167,11 +174,11 @@ final class Inboxes {
         }
     }
 
-    /** The inbox that a task of the executor must handle; null if another thread has taken it. */
+    /** The mailbox that a task of the executor must process; null if another thread has taken it. */
     private @Nullable Inbox next() {
         Inbox next = ready.poll();
         while (next == null && !useSpare()) {
-            // Another thread has taken an inbox, and has not counted it yet.
+            // Another thread has taken a mailbox, and has not counted it yet.
             Thread.onSpinWait();
             next = ready.poll();
         }
@@ -182,7 +189,7 @@ final class Inboxes {
         return spare.getAndUpdate(tasks -> Math.max(0, tasks - 1)) > 0;
     }
 
-    /** Handles the messages of an inbox, until that time at least. */
+    /** Processes a mailbox, at least until that time. */
     private void run(Inbox inbox, long until) {
         try {
             inbox.run(until);
@@ -191,7 +198,7 @@ final class Inboxes {
         }
     }
 
-    /** Answers a message without its handler. On the loop. */
+    /** Rejects a message without invoking its handler. On the loop. */
     void refuse(ExchangeOutput.Refuse refused) {
         ExchangeInput answer =
                 new ExchangeInput.Failed(refused.delivery(), refused.failure(), refused.detail(), refused.error());
@@ -213,7 +220,7 @@ final class Inboxes {
         ended(delivery, inbox, answer);
     }
 
-    /** A message is finished, or a run. */
+    /** A message or a batch is finished. */
     private void ended(Delivery delivery, Inbox inbox, @Nullable ExchangeInput answer) {
         handling.add(-delivery.left());
         if (inbox.current == delivery) {
@@ -251,7 +258,7 @@ final class Inboxes {
         /** The message that is handled in order now. */
         private volatile @Nullable Delivery current;
 
-        /** Until when it has its thread, if others wait for one. Used by that thread only. */
+        /** End of its time slice, if others wait for a thread. Used by that thread only. */
         private long turnEnds;
 
         Inbox(Object conversation) {
@@ -270,7 +277,7 @@ final class Inboxes {
             if (delivery.message().wantsReply() && undone == 1) {
                 start();
             } else {
-                // More may come, or nobody waits: one wake-up then serves all that the loop reads in this turn.
+                // More may come, or nobody waits: one wake-up then serves all that the loop reads in this iteration.
                 loop.execute(this::startLate);
             }
         }
@@ -339,7 +346,10 @@ final class Inboxes {
         }
     }
 
-    /** False if the rest of a run is handled later: when its turn comes again, or messages that are handled out of order have ended. */
+    /**
+     * False if the rest of a batch is handled later: in its next time slice, or after out-of-order messages have
+     * finished.
+     */
     private boolean handle(Delivery delivery, Inbox inbox) {
         ExchangeInput answer = null;
         boolean finished = true;

@@ -6,13 +6,13 @@ import io.barrel.p2p.messaging.MessagingConfig;
 import java.util.concurrent.ExecutorService;
 
 /**
- * The parts of messaging.
+ * The dependencies of messaging.
  *
  * @param config its parameters
  * @param memory for messages and broadcasts
  * @param handlers the handlers of the application
  * @param executor runs handlers
- * @param beside runs handlers that others wait for, in addition to those that wait themselves
+ * @param beside runs the handlers of nested requests while the regular handler threads are blocked
  * @param completions completes futures, and runs the stages that depend on them
  */
 public record MessagingParts(
@@ -23,6 +23,6 @@ public record MessagingParts(
         ExecutorService beside,
         ExecutorService completions) {
 
-    /** How many messages may be handled at the same time in addition to those whose handlers wait. */
+    /** Maximum number of nested requests that are handled on extra threads at the same time. */
     public static final int MAX_BESIDE = 256;
 }

@@ -27,7 +27,10 @@ final class OpenStream implements StreamLine {
     /** How many bytes the application may write without waiting. */
     private static final int MOST_BYTES = 4 << 20;
 
-    /** So many wait while an application writes as fast as it may. There is always room for them: the stream took as much when it began. */
+    /**
+     * The backlog of an application that writes at full speed. Always available: the stream reserved it when it was
+     * opened.
+     */
     private static final int FEW_BYTES = 2 * StreamState.FIRST_WINDOW;
 
     private static final String CALLS = "calls of a stream";
@@ -50,7 +53,7 @@ final class OpenStream implements StreamLine {
     /** Whether {@link #pass} will run soon. */
     private boolean passing;
 
-    /** Whether it waits for its turn to send. */
+    /** Whether it is queued for sending on its lane. */
     boolean queued;
 
     /** When it was complete at both ends. */
@@ -189,7 +192,7 @@ final class OpenStream implements StreamLine {
         });
     }
 
-    /** Completes the calls whose time has come. */
+    /** Completes the calls whose condition is met. */
     void settle() {
         StreamEnd end = state.end();
         if (end != null) {
@@ -210,7 +213,7 @@ final class OpenStream implements StreamLine {
         }
     }
 
-    /** Gives the application what has arrived. In a task of its own, after the frames that have come together, which then wake it once. */
+    /** Completes pending reads. In a separate task, so that frames that arrive together wake the application once. */
     private void pass() {
         passing = false;
         while (state.end() == null && !reading.isEmpty() && state.isReadable()) {

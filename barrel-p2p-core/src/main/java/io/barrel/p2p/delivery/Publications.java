@@ -15,15 +15,16 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Broadcasts of the application. They wait while a neighbour has not read what was sent to it. So a publisher that is
- * faster than the network is slowed down by its futures and does not fill the links. On the loop, except {@link #add} and {@link #fullness}.
+ * Queues the application's broadcasts while a neighbour is congested. This is backpressure: a publisher that is
+ * faster than the network is slowed by its futures and does not fill the links. On the loop, except {@link #add} and
+ * {@link #fullness}.
  */
 public final class Publications {
 
-    /** How many broadcasts may be under way. */
+    /** How many broadcasts may be in flight. */
     static final int MAX_WAITING = 1_024;
 
-    /** How many bytes may be under way. */
+    /** How many bytes may be in flight. */
     static final int MAX_WAITING_BYTES = 16 << 20;
 
     /** How long the first one may wait for a slow neighbour, in milliseconds. After that the neighbour is sent only its id. */
@@ -43,7 +44,7 @@ public final class Publications {
     private record Publication(NodeInput.Publish broadcast, Request<Void> request, long since) {}
 
     /**
-     * Creates it without broadcasts.
+     * Creates an instance with no broadcasts.
      *
      * @param congested whether a neighbour has not read what was sent to it; called on the loop
      * @param publish publishes a broadcast; called on the loop
@@ -64,14 +65,13 @@ public final class Publications {
         this.publish = publish;
     }
 
-    /** How many of those that may be under way are, from 0 to 1. Any thread. */
+    /** Utilization of the in-flight limit, from 0 to 1. Any thread. */
     public double fullness() {
         return limit.fullness();
     }
 
     /**
-     * Publishes a broadcast when its turn comes. Any thread; the payload must not be changed any more. The future always
-     * completes.
+     * Enqueues a broadcast. Any thread; the payload must not be changed any more. The future always completes.
      */
     public CompletableFuture<Void> add(NodeInput.Publish broadcast) {
         return requests.submit(limit, broadcast.payload().remaining(), new Request.Task<>() {

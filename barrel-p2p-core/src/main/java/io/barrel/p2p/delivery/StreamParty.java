@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The streams with one node. They send in turn, each on its lane of the link. On the loop. */
+/** The streams with one peer. They send round-robin, each on its lane of the link. On the loop. */
 final class StreamParty {
 
-    /** How long a complete stream is kept to confirm again what was sent again, in microseconds. */
+    /** How long a completed stream lingers to acknowledge retransmissions, in microseconds. */
     private static final long LINGER = 10_000_000;
 
     /** How many of them are kept. */
@@ -55,7 +55,7 @@ final class StreamParty {
     }
 
     /**
-     * Creates it without streams.
+     * Creates an instance with no streams.
      *
      * @param link to the node; null if there is none, or for this node itself
      */
@@ -96,7 +96,7 @@ final class StreamParty {
         return open.isEmpty() && complete.isEmpty();
     }
 
-    /** Whether the node has not confirmed what was sent to it. */
+    /** Whether the peer has unacknowledged data. */
     boolean awaitsReceipt() {
         return open.values().stream().anyMatch(stream -> stream.state().isUnconfirmed());
     }
@@ -135,7 +135,7 @@ final class StreamParty {
         }
     }
 
-    /** The state of a stream may have changed: carries out what follows. */
+    /** The state of a stream may have changed: completes calls and sends what is due. */
     void changed(OpenStream stream) {
         stream.settle();
         for (ByteBuffer notice = stream.state().notice(now());
@@ -161,7 +161,7 @@ final class StreamParty {
             lane.add(stream);
         }
         send(laneOf(key));
-        // What was sent may have made room for more.
+        // Sending may have freed capacity.
         stream.settle();
     }
 
@@ -177,7 +177,7 @@ final class StreamParty {
         return Math.floorMod(key.id(), Link.STREAM_LANES);
     }
 
-    /** A lane of the link has room. */
+    /** Sends on a lane while it is writable. */
     void send(int lane) {
         Deque<OpenStream> waiting = lanes.get(lane);
         while (!waiting.isEmpty() && hasRoom(lane)) {
@@ -205,7 +205,7 @@ final class StreamParty {
         }
     }
 
-    /** Tells the other node something that must not wait behind the bytes of streams. */
+    /** Sends a control frame, which must not queue behind stream data. */
     private void say(ByteBuffer notice) {
         if (link != null) {
             link.send(new Frame(Protocols.STREAM, notice));

@@ -1,4 +1,4 @@
-/** What passes between an application and its node: messages, broadcasts, changes and events. */
+/** The bridge between application threads and the loop: messages, streams, broadcasts, commands and events. */
 @NullMarked
 package io.barrel.p2p.delivery;
 

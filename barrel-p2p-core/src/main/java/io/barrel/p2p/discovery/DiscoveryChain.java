@@ -20,15 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks several backends, one after the other. If one fails, only its own contacts are missing, and one line is logged;
- * a failure that repeats is not logged again until it changes. An interrupt ends the backend that is running, not the
+ * Queries several backends in sequence. If one fails, only its own contacts are missing, and one line is logged; a
+ * failure that repeats is not logged again until it changes. An interrupt ends the backend that is running, not the
  * chain.
  *
  * <p>Blocks as its backends do. Safe for use by any thread: each backend is called by one thread at a time.
  */
 public final class DiscoveryChain {
 
-    /** The most contacts of one look-up. */
+    /** The maximum number of contacts of one look-up. */
     public static final int MAX_CONTACTS = 4_096;
 
     /** How often a node calls {@link #renew}. */
@@ -75,24 +75,24 @@ public final class DiscoveryChain {
         };
         for (Turns backend : backends) {
             ask(backend, "look-up of contacts", failed, asked -> {
-                if (asked instanceof GradualDiscovery gradual) {
-                    gradual.tell(each);
+                if (asked instanceof IncrementalDiscovery incremental) {
+                    incremental.report(each);
                 } else {
                     asked.contacts().forEach(each);
                 }
             });
         }
         for (Turns backend : backends) {
-            if (backend.backend() instanceof GradualDiscovery gradual) {
-                ask(backend, "look-up of DNS names", failed, asked -> gradual.resolve(each));
+            if (backend.backend() instanceof IncrementalDiscovery incremental) {
+                ask(backend, "look-up of DNS names", failed, asked -> incremental.resolve(each));
             }
         }
         return failed;
     }
 
     /**
-     * Whether a look-up without contacts and failures proves that there is nobody. Lists and directories can tell. DNS
-     * may list only nodes that are ready, and of other backends nothing is known.
+     * Whether a look-up without contacts and failures proves that there is no other node. True for static lists and
+     * directories. DNS may list only nodes that are ready, and of other backends nothing is known.
      */
     public boolean isConclusive() {
         return backends.stream()
@@ -108,8 +108,8 @@ public final class DiscoveryChain {
     }
 
     /**
-     * What to tell the operator of a node that has found no contact, as a clause: where it has looked, or if nothing is
-     * configured, which settings would help.
+     * Advice for the operator of a node that has found no contact, as a clause: where it has searched, or if nothing
+     * is configured, which settings would help.
      */
     public String adviceWhenAlone(Path dataDir) {
         Path byDefault = dataDir.resolve("discovery").toAbsolutePath().normalize();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.discovery;
 
+import io.barrel.p2p.machine.InternalApi;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -47,10 +48,12 @@ public final class DnsDiscovery extends GradualDiscovery {
     }
 
     @Override
-    void tell(Consumer<Contact> found) {}
+    @InternalApi
+    public void report(Consumer<Contact> found) {}
 
     @Override
-    void resolve(Consumer<Contact> found) throws IOException {
+    @InternalApi
+    public void resolve(Consumer<Contact> found) throws IOException {
         resolver.resolve(names, found);
     }
 }

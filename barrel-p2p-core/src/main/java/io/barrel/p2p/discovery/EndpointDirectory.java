@@ -60,8 +60,8 @@ final class EndpointDirectory {
     }
 
     /**
-     * The files to read, best first: those written lately, the oldest of them first; then the others, the newest first;
-     * at last some of those for which there is no room, chosen at random each time.
+     * The files to read, best first: recent ones, the oldest of them first; then the others, the newest first;
+     * finally a fresh random sample of those beyond the limit.
      *
      * @param own this node's file, if there is one: its time shows which files are old
      */

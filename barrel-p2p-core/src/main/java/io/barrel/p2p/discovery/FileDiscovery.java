@@ -2,6 +2,7 @@ package io.barrel.p2p.discovery;
 
 import io.barrel.p2p.discovery.EndpointDirectory.Entry;
 import io.barrel.p2p.error.FileProblem;
+import io.barrel.p2p.machine.InternalApi;
 import io.barrel.p2p.text.ShownText;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -84,12 +85,13 @@ public final class FileDiscovery extends GradualDiscovery {
     @Override
     public List<Contact> contacts() throws IOException {
         List<Contact> contacts = new ArrayList<>();
-        tell(contacts::add);
+        report(contacts::add);
         return contacts;
     }
 
     @Override
-    void tell(Consumer<Contact> found) throws IOException {
+    @InternalApi
+    public void report(Consumer<Contact> found) throws IOException {
         int bad = 0;
         for (Entry file : files.toTry(self == null ? null : fileOf(self))) {
             try {

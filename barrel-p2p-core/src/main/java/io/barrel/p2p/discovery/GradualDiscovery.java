@@ -1,25 +1,13 @@
 package io.barrel.p2p.discovery;
 
+import io.barrel.p2p.machine.InternalApi;
 import java.io.IOException;
 import java.util.function.Consumer;
 
-/**
- * A source that reports each contact as soon as it is known, so that a slow name server or file system does not delay
- * the other contacts.
- */
-abstract class GradualDiscovery implements DiscoveryBackend {
+/** The superclass of the built-in backends. By default a backend has no DNS names to resolve. */
+abstract class GradualDiscovery implements IncrementalDiscovery {
 
-    /**
-     * Reports the contacts that need no name server, within this call.
-     *
-     * @throws IOException if the source could not be read
-     */
-    abstract void tell(Consumer<Contact> found) throws IOException;
-
-    /**
-     * Reports the others, within this call, which follows {@link #tell}.
-     *
-     * @throws IOException if there are names, and none of them resolves
-     */
-    void resolve(Consumer<Contact> found) throws IOException {}
+    @Override
+    @InternalApi
+    public void resolve(Consumer<Contact> found) throws IOException {}
 }

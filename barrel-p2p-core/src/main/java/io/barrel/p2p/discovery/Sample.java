@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** A random sample of any number of elements, each equally likely (Vitter, ACM TOMS 11, 1985, algorithm R). */
+/** A uniform reservoir sample of any number of elements (Vitter, ACM TOMS 11, 1985, algorithm R). */
 final class Sample<T> {
 
     private final int size;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.discovery;
 
+import io.barrel.p2p.machine.InternalApi;
 import io.barrel.p2p.text.ShownText;
 import io.barrel.p2p.text.WrittenText;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -77,7 +78,8 @@ public final class StaticDiscovery extends GradualDiscovery {
     }
 
     @Override
-    void tell(Consumer<Contact> found) throws IOException {
+    @InternalApi
+    public void report(Consumer<Contact> found) throws IOException {
         names = List.of();
         List<ContactSpec> all = specs();
         names = all.stream().filter(ContactSpec.Dns.class::isInstance).toList();
@@ -86,7 +88,8 @@ public final class StaticDiscovery extends GradualDiscovery {
     }
 
     @Override
-    void resolve(Consumer<Contact> found) throws IOException {
+    @InternalApi
+    public void resolve(Consumer<Contact> found) throws IOException {
         resolver.resolve(names, found);
     }
 

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Lets one thread at a time call a backend. If a call never returns, as with a dead file server, the others wait only
- * for a moment each.
+ * Serializes the calls of a backend. If a call never returns, as with a dead file server, the others time out after a
+ * moment each.
  */
 final class Turns {
 

@@ -103,7 +103,7 @@ public final class DataDirectory implements AutoCloseable {
         return name;
     }
 
-    /** A stamp that no stamp of an earlier run exceeds, as far as it was saved; 0 at the first start. */
+    /** A timestamp that no timestamp of an earlier run exceeds, as far as it was saved; 0 at the first start. */
     public synchronized long highWater() {
         return state == null ? 0 : state.highWater();
     }
@@ -142,7 +142,7 @@ public final class DataDirectory implements AutoCloseable {
      * Begins a new incarnation: the greater of the clock and the last incarnation plus one, on disk before this returns.
      *
      * @param self this node's name
-     * @param hlcNow a fresh stamp of the hybrid clock, already advanced to {@link #highWater}
+     * @param hlcNow a fresh timestamp of the hybrid clock, already advanced to {@link #highWater}
      * @throws NodeStartException if it cannot be written, or if the directory's state belongs to a node of another name
      */
     synchronized long nextIncarnation(NodeId self, long hlcNow) {

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The right to use a data directory, held by one node of one process until closed, or until the process dies. */
+/** An exclusive lock on a data directory, held by one node of one process until closed, or until the process dies. */
 final class DirectoryLock implements AutoCloseable {
 
     static final String FILE = "lock";

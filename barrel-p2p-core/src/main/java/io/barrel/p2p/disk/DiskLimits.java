@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a POSIX file system does not support, tested after something went wrong: those of Windows shares, Azure Files
- * and WSL do not keep file modes, and some cannot flush a directory to the disk. What that leaves unprotected is logged
- * once for each file system.
+ * What a POSIX file system supports, probed after a failure: those of Windows shares, Azure Files and WSL do not keep
+ * file modes, and some cannot fsync a directory. The resulting risk is logged once for each file system.
  *
  * @param keepsModes whether a file has the mode it is given
  * @param forcesDirectories whether a directory can be flushed to the disk

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The single changes that are made to a file system. A process or a machine can crash at each of them, and tests
- * simulate that with an implementation of their own.
+ * The primitive operations on a file system. A process or a machine can crash at each of them, and tests simulate
+ * that with an implementation of their own.
  */
 interface FileSteps {
 

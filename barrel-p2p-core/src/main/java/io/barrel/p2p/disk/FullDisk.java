@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Tells a full disk from other reasons why something cannot be written. */
+/** Distinguishes a full disk from other causes of a write failure. */
 public final class FullDisk {
 
     /** What to do if a node cannot start because of it. */

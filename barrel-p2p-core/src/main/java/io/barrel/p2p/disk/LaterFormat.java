@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Tells a file of a later version from a damaged one, by the number of the format at the end of its first line. */
+/** Distinguishes a file of a later version from a corrupt one, by the format version at the end of its first line. */
 public final class LaterFormat {
 
     private static final int MAX_HEADER = 64;

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * What {@code node.state} says, in four lines of text:
+ * The content of {@code node.state}, in four lines of text:
  *
  * <pre>
  * barrel-p2p state 1
@@ -17,7 +17,8 @@ import java.util.List;
  *
  * @param name the node the data directory belongs to
  * @param incarnation its last incarnation, 0 to {@code Long.MAX_VALUE - 1}
- * @param highWater a stamp of its hybrid clock that no stamp of an earlier run exceeds, 0 to {@code Long.MAX_VALUE - 1}
+ * @param highWater a timestamp of its hybrid clock that no timestamp of an earlier run exceeds, 0 to
+ * {@code Long.MAX_VALUE - 1}
  */
 record NodeStateFile(NodeId name, long incarnation, long highWater) {
 
@@ -26,7 +27,7 @@ record NodeStateFile(NodeId name, long incarnation, long highWater) {
     private static final String INCARNATION = "incarnation ";
     private static final String HLC = "hlc ";
 
-    /** The same without what is later than a stamp. */
+    /** The same without what is later than a timestamp. */
     NodeStateFile upTo(long latest) {
         return new NodeStateFile(name, incarnation > latest ? 0 : incarnation, highWater > latest ? 0 : highWater);
     }

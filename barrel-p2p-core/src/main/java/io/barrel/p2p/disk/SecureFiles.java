@@ -201,7 +201,7 @@ public final class SecureFiles {
     /**
      * The content of a file.
      *
-     * @param maxBytes the most it may hold
+     * @param maxBytes its maximum size
      * @return empty if there is no such file
      * @throws NodeStartException {@code UNREADABLE_FILE} if it cannot be read, holds more, or is not a regular file
      */

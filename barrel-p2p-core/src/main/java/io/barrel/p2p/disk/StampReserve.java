@@ -8,15 +8,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a stamp on the disk that is later than all stamps of this run, so that the next run repeats none, even if the
- * process is killed and the clock is set back meanwhile. It is some seconds ahead, and another one is written only when
- * stamps reach it. On the loop.
+ * Persists a high-water mark that is later than all timestamps of this run, so that the next run repeats none, even
+ * if the process is killed and the clock is set back meanwhile. It is some seconds ahead, and is advanced only when
+ * timestamps reach it. On the loop.
  */
 public final class StampReserve {
 
     /**
      * Milliseconds, far less than clocks may differ: a node that starts again continues from the reserve, and others
-     * must accept its stamps.
+     * must accept its timestamps.
      */
     static final long STEP = 10_000;
 
@@ -31,7 +31,7 @@ public final class StampReserve {
      * Continues with what the directory has stored.
      *
      * @param disk runs what blocks
-     * @param maxClockSkewMillis how far a stamp may be ahead of the clocks of others
+     * @param maxClockSkewMillis how far a timestamp may be ahead of the clocks of others
      */
     public StampReserve(DataDirectory data, Executor disk, long maxClockSkewMillis) {
         this.data = data;
@@ -40,7 +40,7 @@ public final class StampReserve {
         this.reserved = data.highWater();
     }
 
-    /** Notes the latest stamp. */
+    /** Notes the latest timestamp. */
     public void reached(long stamp) {
         if (stamp <= reserved) {
             return;
@@ -54,7 +54,7 @@ public final class StampReserve {
         }
     }
 
-    /** Stamps continue from an earlier one, because the clock was ahead. */
+    /** Timestamps continue from an earlier one, because the clock was ahead. */
     public void setBack(long stamp) {
         reserved = stamp;
     }

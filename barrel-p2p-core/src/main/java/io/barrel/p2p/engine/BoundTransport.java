@@ -5,7 +5,7 @@ import io.barrel.p2p.transport.Transport;
 import io.barrel.p2p.transport.TransportListener;
 
 /**
- * A transport that is bound to its port and does not answer yet.
+ * A transport that is bound to its port but does not accept connections yet.
  *
  * @param transport the bound transport
  * @param door opens it
@@ -20,7 +20,7 @@ public record BoundTransport(Transport transport, Door door) {
          * Accepts links and dials from now on. Must be called once.
          *
          * @param authenticator authenticates connections; called on the loop
-         * @param listener is told of links; called on the loop
+         * @param listener notified of link events; called on the loop
          */
         void open(Authenticator authenticator, TransportListener listener);
     }

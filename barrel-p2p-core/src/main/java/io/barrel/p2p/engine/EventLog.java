@@ -24,9 +24,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * Logs what happens to the cluster, one sentence for each change. Changes within a second are logged together, such as the
- * members that a node finds when it joins, or those that restart. Each event is also logged by itself, at debug level. On
- * the loop.
+ * Logs membership changes, one line per change. Changes within a second are batched, such as the members that a node
+ * finds when it joins, or those that restart. Each event is also logged individually at debug level. On the loop.
  */
 final class EventLog {
 
@@ -102,7 +101,7 @@ final class EventLog {
         }
         if (event instanceof MemberUp up) {
             boolean back = gone.remove(up.node());
-            // It was marked dead by mistake, as members of the other part are for a moment when parted groups meet.
+            // It was marked dead by mistake, as members on the other side briefly are when a network partition heals.
             if (turns.get(up.node()) == Turn.FAILED) {
                 turns.remove(up.node());
             } else {

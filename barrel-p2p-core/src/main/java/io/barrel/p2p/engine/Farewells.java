@@ -4,7 +4,7 @@ import io.barrel.p2p.transport.Loop;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Requests that wait until enough members know that this node leaves. On the loop. */
+/** Leave requests that wait until enough members have acknowledged the leave. On the loop. */
 final class Farewells {
 
     private final Loop loop;
@@ -17,7 +17,7 @@ final class Farewells {
     /**
      * Adds a request.
      *
-     * @param left run once, when enough members know it or the time is up
+     * @param left run once, on acknowledgement or timeout
      */
     void await(Runnable left, long boundMillis) {
         waiting.add(left);
@@ -30,7 +30,7 @@ final class Farewells {
         }
     }
 
-    /** Enough members know it. The requests continue after this call, when the new state is visible. */
+    /** Enough members have acknowledged. The requests complete after this call, when the new state is visible. */
     void heard() {
         List.copyOf(waiting).forEach(left -> loop.execute(() -> end(left)));
     }

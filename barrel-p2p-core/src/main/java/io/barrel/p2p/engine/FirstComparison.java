@@ -1,16 +1,16 @@
 package io.barrel.p2p.engine;
 
 /**
- * Whether a node that has just started is still learning which members there are and what they offer. Written on the loop;
- * read by any thread.
+ * Tracks whether a node that has just started is still in its initial sync of members and services. Written on the
+ * loop; read by any thread.
  */
 final class FirstComparison {
 
-    /** How long to wait for an answer of any contact. It takes a round trip, and contacts that are gone must not delay a start. */
+    /** Timeout for a response from any contact. It takes a round trip, and dead contacts must not delay a start. */
     static final long CONTACT_MILLIS = 3_000;
 
     /**
-     * How long calls wait at most. In a large cluster over a slow network the comparison takes longer, and the rest follows
+     * Maximum time that calls wait. In a large cluster on a slow network the sync takes longer, and the rest follows
      * later.
      */
     static final long MAX_MILLIS = 10_000;
@@ -33,7 +33,7 @@ final class FirstComparison {
         }
     }
 
-    /** Whether nothing that follows makes a difference. */
+    /** Whether the final stage is reached. */
     boolean isOver() {
         return stage == Stage.OVER;
     }
@@ -41,7 +41,7 @@ final class FirstComparison {
     /**
      * The state of the node has changed. If it found no contact, it has nothing to learn.
      *
-     * @param compared whether members and services were compared with those of a neighbour
+     * @param compared whether members and services were synced with a neighbour
      */
     void follow(NodeState state, boolean compared, long now) {
         if (compared || state == NodeState.ALONE) {
@@ -53,7 +53,7 @@ final class FirstComparison {
     }
 
     /**
-     * Whether the comparison may end soon: a contact has accepted the node, or may still do so.
+     * Whether the sync may finish soon: a contact has accepted the node, or may still do so.
      *
      * @param answered whether anything has arrived over the network
      */

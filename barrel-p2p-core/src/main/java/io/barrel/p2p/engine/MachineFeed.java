@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes inputs to the machines of a node, one after the other. Inputs that result from another wait until it is handled.
- * On the loop.
+ * Serializes the inputs of the state machines: an input raised while another is handled is queued behind it. On the
+ * loop.
  */
 final class MachineFeed {
 
@@ -30,7 +30,7 @@ final class MachineFeed {
     private boolean feeding;
 
     /**
-     * Creates it without inputs.
+     * Creates an instance with no inputs.
      *
      * @param handled run when the machines have handled all inputs
      */
@@ -66,8 +66,8 @@ final class MachineFeed {
     }
 
     /**
-     * A machine that fails may be left halfway, or without its next timer, so the node must end. But no peer may be able to cause that: if a peer
-     * chose the content, only that input is lost.
+     * A machine that throws may be left inconsistent, or without its next timer, so the node must stop. But no peer
+     * may be able to cause that: if the input came from a peer, only that input is dropped.
      *
      * @param origin the input from which this one results, or itself
      */

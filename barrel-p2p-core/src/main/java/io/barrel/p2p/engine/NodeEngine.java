@@ -206,7 +206,7 @@ public final class NodeEngine
         return messaging;
     }
 
-    /** How much of a limit is taken, from 0 to 1. */
+    /** Utilization of a limit, from 0 to 1. */
     public double fullness(SharedLimit limit) {
         return switch (limit) {
             case MESSAGES -> overlay.messages().fullness();
@@ -355,7 +355,7 @@ public final class NodeEngine
         return upkeep.rotation();
     }
 
-    /** Joins through a contact. Fails at once while 64 joins and leaves are under way. */
+    /** Joins through a contact. Fails at once while 64 joins and leaves are in flight. */
     @Override
     public CompletionStage<Views> join(ContactSpec contact) {
         return participation.join(contact);
@@ -372,7 +372,8 @@ public final class NodeEngine
     }
 
     /**
-     * Leaves, hands the durable parts over, and closes everything. Blocks for the hand-over and about two seconds at most.
+     * Leaves, hands the durable state over, and closes everything. Blocks for the hand-over and about two seconds at
+     * most.
      *
      * @param handOverTimeout how long the hand-over may take; zero for none
      */

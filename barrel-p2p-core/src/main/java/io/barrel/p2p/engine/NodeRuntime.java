@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The surroundings of a node: network, threads, time and randomness. Applications do not need it. Test kits replace it to
- * run whole nodes on their own network and clock. Used at each start of a node.
+ * The environment of a node: network, threads, time and randomness. Applications do not need it. Test kits replace it
+ * to run whole nodes on their own network and clock. Used at each start of a node.
  */
 public interface NodeRuntime {
 
@@ -44,7 +44,7 @@ public interface NodeRuntime {
      */
     ExecutorService executor(String name, int threads, int capacity, @Nullable ThreadFactory factory);
 
-    /** Where entries of replicated parts are kept, in the data directory of the node. Opened later. */
+    /** The store for replicated state, in the data directory of the node. Opened later. */
     default EntryStore store(Path dataDirectory) {
         return new SqliteStore(dataDirectory.resolve(SqliteStore.DIRECTORY), clock(), Version.current());
     }

@@ -97,16 +97,16 @@ public final class NodeThreads {
     /** Completes futures, and runs the stages that depend on them. */
     final ExecutorService replies;
 
-    /** Looks for contacts. */
+    /** Runs discovery look-ups. */
     final ExecutorService discovery;
 
     /** Writes files. */
     final ExecutorService disk;
 
-    /** Writes what replicated parts keep. Closed by who writes that. */
+    /** Persists replicated state. Closed by the store writer. */
     final ExecutorService store;
 
-    /** Asks admission policies. */
+    /** Runs admission policies. */
     final ExecutorService admission;
 
     /** Publishes the endpoint of the node for discovery. */

@@ -12,8 +12,8 @@ import io.barrel.p2p.security.KeyRotation;
 import io.barrel.p2p.transport.Loop;
 
 /**
- * Keeps valid what other nodes need to reach a running node: its certificate, its advertised address and its announcement.
- * When one of them changes, links and members get the new one.
+ * Maintains what other nodes need to reach a running node: its certificate, its advertised address and its discovery
+ * announcement. Propagates changes to links and members.
  */
 final class NodeUpkeep {
 
@@ -78,7 +78,7 @@ final class NodeUpkeep {
         certificate.look();
     }
 
-    /** Tells others where this node is, from its start until it leaves. */
+    /** Announces this node to discovery, from its start until it leaves. */
     AnnouncementUpkeep announcement() {
         return announcement;
     }

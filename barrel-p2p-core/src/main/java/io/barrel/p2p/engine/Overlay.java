@@ -221,12 +221,12 @@ final class Overlay implements Effects<ProtocolMessage, ProtocolTimer, ProtocolO
         return display;
     }
 
-    /** A replicated part; not to be changed. Any thread. */
+    /** A replicated state; read-only. Any thread. */
     <P extends ReplicatedPart> P part(String name, Class<P> type) {
         return machine.part(name, type);
     }
 
-    /** Commands of the application for replicated parts. Any thread. */
+    /** Commands of the application for replicated state. Any thread. */
     Commands commands() {
         return commands;
     }
@@ -260,7 +260,7 @@ final class Overlay implements Effects<ProtocolMessage, ProtocolTimer, ProtocolO
         return links.isStale(node, session);
     }
 
-    /** The clocks of other nodes, as handshakes tell them. */
+    /** The clocks of other nodes, as reported in handshakes. */
     Clocks clocks() {
         return clocks;
     }

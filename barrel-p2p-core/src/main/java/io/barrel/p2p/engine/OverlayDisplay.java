@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What users see of the overlay: its state, which any thread may read, and events, which are published after the state has
- * changed. On the loop.
+ * Publishes immutable snapshots of the overlay, which any thread may read, and then the events that led to them. On
+ * the loop.
  */
 final class OverlayDisplay {
 

@@ -15,7 +15,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The overlay at one moment, as user threads read it. Immutable.
+ * An immutable snapshot of the overlay, for application threads.
  *
  * @param views the machine's views
  * @param links the links that carry frames
@@ -33,7 +33,7 @@ record OverlayState(ViewState views, List<Link> links, NodeState node, long sinc
      * The state that follows this one.
      *
      * @param left whether the node left on request
-     * @param departed how many active peers have left in order since the last one was lost in another way
+     * @param departed how many active peers have left gracefully since the last one was lost in another way
      * @param contacts how many contacts there were to try the last time; negative before that
      */
     OverlayState next(ViewState views, Collection<Link> links, boolean left, int departed, int contacts, long now) {

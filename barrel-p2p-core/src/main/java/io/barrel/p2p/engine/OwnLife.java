@@ -45,7 +45,7 @@ final class OwnLife {
         return startedAt;
     }
 
-    /** The latest stamp that this incarnation has used. */
+    /** The latest timestamp that this incarnation has used. */
     void stamped(long stamp) {
         stamps.reached(stamp);
     }
@@ -57,8 +57,8 @@ final class OwnLife {
     }
 
     /**
-     * The clock was ahead and is right now: gives the node a new incarnation if needed, and new dates to what was signed
-     * and pinned meanwhile.
+     * The clock was ahead and has been corrected: gives the node a new incarnation if needed, and redates what was
+     * signed and pinned meanwhile.
      */
     void setBack(NodeOutput.SetBack setBack) {
         long incarnation = setBack.incarnation();

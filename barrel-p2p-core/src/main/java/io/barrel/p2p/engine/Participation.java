@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Lets a running node join and leave on request. Any thread; every future completes. */
+/** Handles explicit join and leave requests of a running node. Any thread; every future completes. */
 final class Participation {
 
-    /** How many joins and leaves may be under way. */
+    /** How many joins and leaves may be in flight. */
     private static final int MOST = 64;
 
     private final NodeId self;

@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.function.Predicate;
 
 /**
- * Tells active peers that left in order from those that were lost. A peer can say that it leaves on its link or in the
- * roster, and the roster can learn it before or after the link ends. On the loop.
+ * Distinguishes active peers that left gracefully from those that failed. A peer can announce its leave on its link
+ * or in the roster, and the roster can learn of it before or after the link closes. On the loop.
  */
 final class PeerLosses {
 
@@ -46,7 +46,7 @@ final class PeerLosses {
     }
 
     /**
-     * Counts the peers that have left in order since the last one was lost in another way.
+     * Counts the peers that have left gracefully since the last failure.
      *
      * @param hasLeft whether the roster says that a member has left
      */

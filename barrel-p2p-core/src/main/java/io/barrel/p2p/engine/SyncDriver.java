@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out what the durable parts of a node ask for, and ends the requests that wait for them. On the loop, unless noted. */
+/**
+ * Applies the sync and hand-over outputs of durable state, and completes the calls that wait for them. On the loop,
+ * unless noted.
+ */
 final class SyncDriver {
 
     private static final int MAX_WAITING = 65_536;
@@ -84,9 +87,9 @@ final class SyncDriver {
     }
 
     /**
-     * Hands the durable parts over, and blocks until that has ended. Not on the loop; the node must have left.
+     * Hands the durable state over, and blocks until that is done. Not on the loop; the node must have left.
      *
-     * @param before run on the loop first, to carry out the writes that were accepted
+     * @param before run on the loop first, to apply the writes that were accepted
      */
     void handOver(Duration timeout, Runnable before, NodeRuntime runtime) {
         CompletableFuture<Void> ended = submit(stops, request -> {

@@ -24,7 +24,7 @@ final class SyncLog {
     private final long startedAt;
     private SyncView.Phase phase = SyncView.Phase.WAITING;
 
-    /** Whether it is news if the node is synchronized. */
+    /** Whether reaching the synchronized state is still to be logged. */
     private boolean awaited = true;
 
     SyncLog(NodeId self, Loop loop, Supplier<DurableParts> parts) {

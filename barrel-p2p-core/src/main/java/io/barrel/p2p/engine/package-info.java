@@ -1,4 +1,4 @@
-/** One loop that passes inputs to the state machines and carries out their outputs. */
+/** One event loop that passes inputs to the state machines and applies their outputs. */
 @NullMarked
 package io.barrel.p2p.engine;
 

@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/** Explains why a call fails while the node does not run, and logs it. Safe for use by any thread. */
+/** Explains why a call fails while the node does not run, and logs it. Thread-safe. */
 public final class NotRunning {
 
-    /** The most different lines that are logged, so that no program fills the log. */
+    /** Max distinct lines that are logged, so that no program fills the log. */
     public static final int MOST_LINES = 100;
 
     private final Logger log;

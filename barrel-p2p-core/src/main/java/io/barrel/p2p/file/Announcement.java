@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.Map;
 
 /**
- * What the sender says of a file before it sends it.
+ * The metadata that the sender transmits before the content of a file.
  *
  * @param name what the sender calls it
  * @param length in bytes

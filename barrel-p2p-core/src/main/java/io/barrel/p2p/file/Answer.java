@@ -7,9 +7,9 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/** What the receiver of a file says: a byte, and a number that depends on it. */
+/** The response of the receiver of a file: a status byte, and a number whose meaning depends on it. */
 enum Answer {
-    /** It goes on; the number is how much of the file it has. */
+    /** Continue; the number is the offset to resume from. */
     GO_ON(0, FileFailure.UNKNOWN, ""),
     /** The number is the longest file that it takes. */
     TOO_LONG(1, FileFailure.TOO_LARGE, "it takes files of up to %,d bytes"),
@@ -36,7 +36,7 @@ enum Answer {
     }
 
     /**
-     * Returns the number if the receiver goes on.
+     * Returns the number if the receiver continues.
      *
      * @throws FileRefusedException if it does not
      */

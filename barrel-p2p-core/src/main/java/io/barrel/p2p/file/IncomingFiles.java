@@ -51,7 +51,7 @@ final class IncomingFiles implements StreamHandler {
         }
     }
 
-    /** Returns the last answer. */
+    /** Returns the final response. */
     private Answer receive(PeerStream stream, Announcement file)
             throws IOException, InterruptedException, ExecutionException {
         Part part = parts.acquire(stream.node(), file);

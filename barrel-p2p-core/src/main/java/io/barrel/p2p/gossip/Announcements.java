@@ -9,7 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Announcements that wait to be sent together to the same peer, for a moment or until a message is full. */
+/** The lazy queue of Plumtree: batches the announcements to each peer, for a moment or until a message is full. */
 final class Announcements {
 
     private final long delayMillis;
@@ -34,7 +34,7 @@ final class Announcements {
         }
     }
 
-    /** The peer has the broadcast, so it need not be told of it. */
+    /** The peer has the broadcast, so it need not be announced to it. */
     void drop(NodeId peer, MessageId id) {
         Map<MessageId, Announcement> toPeer = waiting.get(peer);
         if (toPeer != null) {

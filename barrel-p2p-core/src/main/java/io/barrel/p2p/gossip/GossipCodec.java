@@ -32,7 +32,7 @@ public final class GossipCodec {
     /** The largest payload of a broadcast, in bytes. */
     public static final int MAX_PAYLOAD = 1 << 20;
 
-    /** The most hops a broadcast may have made: far more than any overlay needs. */
+    /** Max hops a broadcast may have made: far more than any overlay needs. */
     public static final int MAX_ROUND = 1_000;
 
     private static final int PREFIX = 8 + 2;

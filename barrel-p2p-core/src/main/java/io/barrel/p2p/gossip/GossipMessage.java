@@ -8,7 +8,7 @@ import java.util.Map;
 /** The messages between two neighbours (Leitao, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007). */
 public sealed interface GossipMessage {
 
-    /** The most broadcasts that one message names. */
+    /** Max broadcasts that one message names. */
     int MAX_IDS = 256;
 
     /** A broadcast in full (GOSSIP in the paper). */

@@ -4,10 +4,10 @@ import io.barrel.p2p.memory.FairQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Gives the threads of an executor to subscribers. Topics take turns, however many subscribers each has. Any thread. */
+/** Schedules subscribers on an executor, round-robin by topic, however many subscribers each has. Any thread. */
 final class ListenerTurns {
 
-    /** One turn of a subscriber. */
+    /** One time slice of a subscriber. */
     interface Turn extends Runnable {
 
         String topic();

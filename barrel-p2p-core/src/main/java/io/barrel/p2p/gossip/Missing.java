@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Broadcasts that were announced and have not arrived, and the nodes that announced them, in that order. When there are too
- * many, the node that announced most loses its oldest: so a peer that announces broadcasts that do not exist takes no room
- * from others.
+ * many, the node that announced most loses its oldest: so a peer that announces broadcasts that do not exist takes no
+ * capacity from others.
  */
 final class Missing {
 
@@ -73,7 +73,7 @@ final class Missing {
         withdraw(most.getKey(), most.getValue().iterator().next());
     }
 
-    /** Does not ask that node for the broadcast; if no other announced it, gives it up. */
+    /** Removes one announcer of the broadcast; abandons the broadcast if it has no other. */
     private void withdraw(NodeId announcer, MessageId id) {
         Map<NodeId, Announcer> announcers = missing.get(id);
         if (announcers != null && announcers.size() > 1) {
@@ -96,7 +96,7 @@ final class Missing {
         return announcers != null && announcers.containsKey(peer);
     }
 
-    /** The next node to ask; null if all were asked, and then the broadcast is given up. */
+    /** The next node to graft; null if all were tried, and then the broadcast is abandoned. */
     @Nullable
     NodeId nextAnnouncer(MessageId id) {
         Map<NodeId, Announcer> announcers = missing.get(id);

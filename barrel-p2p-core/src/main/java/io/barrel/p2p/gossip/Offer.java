@@ -4,7 +4,7 @@ import io.barrel.p2p.memory.Budget;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.wire.Bounds;
 
-/** A broadcast for the subscribers of its topic. While it waits for some of them it takes memory once, however many they are. Any thread. */
+/** A reference-counted broadcast in the queues of subscribers: its memory is counted once for all. Any thread. */
 final class Offer {
 
     private final Broadcast broadcast;

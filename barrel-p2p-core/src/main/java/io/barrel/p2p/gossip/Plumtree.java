@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The broadcast machine of one node: Plumtree (Leitão, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007).
  * Broadcasts are sent in full over the eager edges, which become a tree, and announced over the lazy ones, which repair it.
- * It has no thread, no clock and no socket: {@link #handle} takes what happened and when, and passes what is to be done to
+ * It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to be
+ * done to
  * the consumer given at construction, before it returns.
  *
  * <p>Each broadcast is delivered at most once. At rest nothing is sent and, once the last broadcast is forgotten, no timer is
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plumtree {
 
-    /** A neighbour with a new edge or a replaced link is told of the broadcasts of the last so many milliseconds. */
+    /** The broadcasts of the last so many milliseconds are announced again over a new edge or a replaced link. */
     static final long REPEATED_MILLIS = 10_000;
 
     /**

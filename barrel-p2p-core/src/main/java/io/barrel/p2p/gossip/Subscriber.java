@@ -12,15 +12,15 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * A listener and its queue. The queue is bounded by number and by bytes; what does not fit is lost, and the listener is
- * told so in its place. Any thread.
+ * A listener and its queue. The queue is bounded by number and by bytes; what does not fit is dropped, and the
+ * listener gets a {@link Lagged} in its place. Any thread.
  */
 final class Subscriber {
 
-    /** Calls in one task, before other subscribers have their turn. */
+    /** Max calls in one task, before it yields to other subscribers. */
     private static final int SLICE = 64;
 
-    /** How long a task may call its listener before it lets others have their turn, in milliseconds. */
+    /** How long a task may call its listener before it yields, in milliseconds. */
     private static final long SLICE_MILLIS = 5;
 
     /** How long a broadcast waits for its listener before that is logged, in milliseconds. */

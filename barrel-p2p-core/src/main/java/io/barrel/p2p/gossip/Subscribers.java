@@ -36,7 +36,7 @@ public final class Subscribers {
      *
      * @param config bounds of the queues
      * @param lost counts broadcasts that a subscriber was too slow for
-     * @param clock milliseconds, from which it is told who is slow
+     * @param clock milliseconds, to detect slow listeners
      * @param memory for broadcasts that wait for subscribers
      */
     public Subscribers(GossipConfig config, LongAdder lost, LongSupplier clock, Budget memory) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The neighbours of a node. Eager edges form the broadcast tree; lazy ones are its spares. */
+/** The eager and lazy push peers of Plumtree. Eager edges form the broadcast tree; lazy ones repair it. */
 final class Tree {
 
     private final Map<NodeId, Boolean> eager = new LinkedHashMap<>();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How this node takes part in one election: all its candidacies there share a leadership. Any thread. */
+/** The participation of this node in one election: all its candidacies there share one leadership. Any thread. */
 final class Campaign implements SeatListener {
 
     private static final Logger log = LoggerFactory.getLogger(Campaign.class);
@@ -125,7 +125,7 @@ final class Campaign implements SeatListener {
                 + " or is stopping. Check the contacts of this node and the logs of the candidates";
     }
 
-    /** The node has started. What listeners were to be told while it did not run was dropped. */
+    /** The node has started. Notifications of listeners were dropped while it did not run. */
     void started() {
         vacancy.started();
         listeners.forEach(Told::started);
@@ -144,7 +144,7 @@ final class Campaign implements SeatListener {
         listeners.forEach(Told::changed);
     }
 
-    /** A listener, and the leadership of which it was last told. It takes one thread at most, and delays no other. */
+    /** Calls one listener with the latest leadership. It takes one thread at most, and delays no other listener. */
     private final class Told {
 
         private final LeadershipListener listener;
@@ -163,7 +163,7 @@ final class Campaign implements SeatListener {
             changed();
         }
 
-        /** Has the listener called with the latest state, on another thread. */
+        /** Schedules a call of the listener with the latest state, on another thread. */
         synchronized void changed() {
             if (queued || running) {
                 return;

@@ -1,11 +1,12 @@
 package io.barrel.p2p.leader;
 
+import static io.barrel.p2p.leader.LeaderEvents.NAMES;
+
 import io.barrel.p2p.capability.Capability;
 import io.barrel.p2p.claim.ClaimOptions;
 import io.barrel.p2p.claim.ClaimOptions.Placement;
 import io.barrel.p2p.claim.Claims;
 import io.barrel.p2p.claim.Fence;
-import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.claim.GroupView.Participant;
 import io.barrel.p2p.claim.LossReason;
@@ -22,11 +23,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The elections of a node. It keeps them while the node is stopped and started again. Any thread. */
+/** Implements {@link LeaderElection}. Candidacies last across restarts of the node. Any thread. */
 public final class LeaderElectionClient implements LeaderElection, Capability {
-
-    /** The names of the groups of claims that are elections. */
-    static final GroupNames NAMES = new GroupNames("leader:", "an election", MAX_NAME);
 
     private final Claims claims;
     private final Map<String, Campaign> campaigns = new ConcurrentHashMap<>();

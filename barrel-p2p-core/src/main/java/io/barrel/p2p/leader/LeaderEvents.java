@@ -1,6 +1,7 @@
 package io.barrel.p2p.leader;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.claim.GroupView;
 import io.barrel.p2p.claim.HolderEvents;
 import io.barrel.p2p.wire.NodeId;
@@ -10,9 +11,12 @@ import java.util.Objects;
 /** Publishes {@link LeaderChanged} when the leader of an election changes. Stateless. */
 public final class LeaderEvents implements HolderEvents {
 
+    /** The names of the groups of claims that are elections. */
+    static final GroupNames NAMES = new GroupNames("leader:", "an election", LeaderElection.MAX_NAME);
+
     @Override
     public List<LeaderChanged> of(String group, GroupView before, GroupView after) {
-        if (!LeaderElectionClient.NAMES.isOne(group)) {
+        if (!NAMES.isOne(group)) {
             return List.of();
         }
         Fence was = before.holder(0);
@@ -21,6 +25,6 @@ public final class LeaderEvents implements HolderEvents {
         NodeId leader = is == null ? null : is.holder();
         return Objects.equals(leader, former)
                 ? List.of()
-                : List.of(new LeaderChanged(LeaderElectionClient.NAMES.name(group), leader, former));
+                : List.of(new LeaderChanged(NAMES.name(group), leader, former));
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Since when an election has no leader, and the callers that wait for one. Any thread. */
+/** Tracks since when an election has had no leader, and the callers that wait for one. Any thread. */
 final class Vacancy {
 
     private final Claims claims;
@@ -107,7 +107,7 @@ final class Vacancy {
         all.forEach(decided -> end(decided, failure));
     }
 
-    /** Not on the loop: the stages that depend on the future are code of the application. */
+    /** Not on the loop: the stages that depend on the future are application code. */
     private void end(CompletableFuture<Void> decided, @Nullable Exception failure) {
         if (failure == null) {
             claims.complete(decided, null);

@@ -12,16 +12,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
 /**
- * Closes links that are not needed: to peers that are not active, with nothing under way, and older than a minimum age.
- * The next message opens another. On the loop.
+ * Closes idle links: to peers outside the active view, with nothing in flight, and older than a minimum age. The next
+ * message opens another. On the loop.
  */
 public final class ChannelGc {
 
     private static final long LISTEN_PERIOD = 1_000;
 
     /**
-     * How long a peer that owes a receipt may be silent, in milliseconds: enough for QUIC to retransmit the message a
-     * few times.
+     * How long a peer with unacknowledged data may be silent, in milliseconds: enough for QUIC to retransmit the
+     * message a few times.
      */
     private static final long MAX_SILENCE = 5_000;
 
@@ -38,10 +38,10 @@ public final class ChannelGc {
     /**
      * Does nothing before {@link #start}.
      *
-     * @param sweepPeriod how often it looks for them
+     * @param sweepPeriod how often it scans for them
      * @param minAge how long a link must have been up
-     * @param needed whether a peer is active, or something is under way with it
-     * @param waiting whether a peer has not received what was sent to it
+     * @param needed whether a peer is active, or something is in flight with it
+     * @param waiting whether a peer has unacknowledged data
      * @param reaped counts the links that were closed
      */
     public ChannelGc(
@@ -61,14 +61,14 @@ public final class ChannelGc {
         this.reaped = reaped;
     }
 
-    /** Starts looking for links that are not needed. */
+    /** Starts the periodic scans. */
     public void start() {
         loop.schedule(this::sweep, sweepMillis);
         loop.schedule(this::listen, LISTEN_PERIOD);
     }
 
     /**
-     * Closes the link to a peer that owes a receipt and is silent, so that another one is tried; QUIC itself may take
+     * Closes the link to a silent peer with unacknowledged data, so that another one is tried; QUIC itself may take
      * half a minute to notice that the peer is gone.
      */
     private void listen() {
@@ -83,8 +83,8 @@ public final class ChannelGc {
         upSince = stillUp;
         owedSince = stillOwed;
         owedSince.forEach((link, since) -> {
-            // What was owed 5 s ago still is: nothing has come since. It may have been owed for longer, as while a
-            // stream is busy.
+            // What was unacknowledged 5 s ago still is: nothing has come since. It may have been so for longer, as
+            // while a stream is busy.
             if (loop.now() - since >= MAX_SILENCE && link.silence() >= MAX_SILENCE) {
                 link.close(CloseReason.IDLE);
             }

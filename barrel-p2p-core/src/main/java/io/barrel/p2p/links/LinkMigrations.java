@@ -14,10 +14,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Moves links to other ports for the application, and counts that. */
+/** Runs the link migrations that the application requests, and counts their results. */
 public final class LinkMigrations {
 
-    /** How many may be under way. */
+    /** How many may be in flight. */
     static final int MOST = 64;
 
     private final LinkTable links;

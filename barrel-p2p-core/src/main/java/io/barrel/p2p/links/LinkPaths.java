@@ -16,10 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at the paths of links for the application. */
+/** Collects the path statistics of links for the application. */
 public final class LinkPaths {
 
-    /** How many links are looked at before other work of the loop has its turn. */
+    /** How many links are scanned before the loop does other work. */
     static final int TURN = 64;
 
     /** How many callers may wait. */
@@ -45,7 +45,7 @@ public final class LinkPaths {
         return requests.submit(limit, 0, new Look(wanted));
     }
 
-    /** One look at all links, in as many turns of the loop as it takes. On the loop. */
+    /** One scan of all links, in as many loop tasks as it takes. On the loop. */
     private final class Look implements Request.Task<List<PeerPath>> {
 
         private final Predicate<NodeId> wanted;

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces links whose peers know a former certificate, address or incarnation of this node, one after the other. A
- * link that cannot be replaced stays as it is and is tried again, after ever longer pauses, {@link #MAX_ROUNDS} times
- * in all. On the loop.
+ * Replaces, one at a time, links whose peers know an outdated certificate, address or incarnation of this node. A
+ * link that cannot be replaced stays open and is retried with exponential backoff, {@link #MAX_ROUNDS} times in all.
+ * On the loop.
  */
 public final class LinkRenewal {
 
@@ -42,8 +42,8 @@ public final class LinkRenewal {
      * Renews nothing yet.
      *
      * @param address where this node is dialled now
-     * @param incarnation the present one of this node: a link that was made with a later one belongs to an incarnation
-     *     that lay in the future
+     * @param incarnation the current one of this node: a link that was made with a later one belongs to an
+     * incarnation that lay in the future
      */
     public LinkRenewal(LinkTable links, Loop loop, Supplier<PeerAddress> address, LongSupplier incarnation) {
         this.links = links;

@@ -11,7 +11,7 @@ import io.barrel.p2p.wire.Route;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the state machines of a node can ask about its links. Confined to the loop. */
+/** A read-only view of the link table for the state machines. Confined to the loop. */
 public final class LinkView implements NodeLinks {
 
     /** Bytes that may wait for a peer before it gets only the ids of broadcasts: the size of the largest broadcast. */

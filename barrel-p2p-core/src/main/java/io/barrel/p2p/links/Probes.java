@@ -25,7 +25,7 @@ public final class Probes {
      * Probes over these links.
      *
      * @param needed whether a link to a node is needed for more than the probe
-     * @param ended told of each probe's end, and whether it reached the node
+     * @param ended called when a probe ends, with whether it reached the node
      */
     public Probes(LinkTable links, Loop loop, Predicate<NodeId> needed, BiConsumer<NodeId, Boolean> ended) {
         this.links = links;

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Links over other nodes. On the loop. */
+/** Opens and closes links that are relayed over other nodes. On the loop. */
 public final class RelayedLinks {
 
     private static final Logger log = LoggerFactory.getLogger(RelayedLinks.class);

@@ -5,7 +5,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Watches the links whose loss matters to the overlay, and no others. On the loop. */
+/** Enables keep-alives on the links whose loss matters to the overlay, and on no others. On the loop. */
 public final class WatchedLinks {
 
     private final LinkTable links;

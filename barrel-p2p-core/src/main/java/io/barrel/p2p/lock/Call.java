@@ -5,7 +5,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A request of this node that is repeated until a leader has decided. On the loop. */
+/** A lock request of this node that is retried until a leader has decided. On the loop. */
 final class Call {
 
     final Kind kind;
@@ -23,7 +23,7 @@ final class Call {
     /** Counts the attempts, so that a reply to an earlier one is recognized. */
     int attempt;
 
-    /** Whether an earlier attempt may have been carried out. */
+    /** Whether an earlier attempt may have been applied. */
     boolean inDoubt;
 
     boolean withdrawn;

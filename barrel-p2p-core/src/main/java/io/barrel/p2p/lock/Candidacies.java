@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The elections of locks in which this node takes part: those that it asks for, and those that its application holds on any
- * node. The latter keeps a node of e3651f1, which locks by leading, from succeeding a leader while the lock is held. On the
- * loop, except {@link #close}.
+ * The lock elections in which this node takes part: for the locks that it requests, and for those that its application
+ * holds on any node. The latter keeps a node of e3651f1, which locks by leading, from succeeding a leader while the
+ * lock is held. On the loop, except {@link #close}.
  */
 final class Candidacies {
 
@@ -142,7 +142,7 @@ final class Candidacies {
         }
     }
 
-    /** Takes part if the lock is held and there is room. */
+    /** Joins the election if the lock is held and the limit of names allows it. */
     void standBy(String name) {
         if (!names.containsKey(name) && names.size() < MAX_NAMES && isHeld.test(name)) {
             enterIfPossible(name);

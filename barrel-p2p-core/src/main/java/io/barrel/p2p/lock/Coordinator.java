@@ -50,7 +50,7 @@ final class Coordinator {
         return context.leader(ELECTION);
     }
 
-    /** Notes when a node has left or ceased to lead: its last claims and records may still be on their way. */
+    /** Notes when a node has left or ceased to lead: its last claims and records may still be in flight. */
     void review() {
         GroupView election = context.election(ELECTION);
         Set<NodeId> present =
@@ -63,7 +63,7 @@ final class Coordinator {
         leader = now;
     }
 
-    /** Whether this node is the coordinator, and has had the time to hear of what others did last. */
+    /** Whether this node is the coordinator, and the last updates of other nodes have had time to arrive. */
     boolean isSettledHere() {
         review();
         return candidacy != null

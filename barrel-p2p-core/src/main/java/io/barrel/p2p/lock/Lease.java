@@ -15,7 +15,7 @@ public final class Lease {
 
     /** The result of a request. */
     public enum Result {
-        /** It was carried out. */
+        /** It was applied. */
         DONE,
         /** Somebody else has the lock, it has ended, or this node takes no part in its cluster. */
         REFUSED,
@@ -51,8 +51,8 @@ public final class Lease {
     }
 
     /**
-     * Whether this node got the lock. Fails with {@link IllegalStateException} if there is no room for it, on this node or
-     * in the cluster. A test that waits for it in virtual time lets that time pass.
+     * Whether this node got the lock. Fails with {@link IllegalStateException} if there is no capacity for it, on this
+     * node or in the cluster. A test that waits for it in virtual time lets that time pass.
      */
     public CompletableFuture<Result> granted() {
         return granted;

@@ -18,7 +18,7 @@ import java.util.Arrays;
 /** Records, requests and replies as bytes. Decoding throws {@link MalformedInputException}. Stateless; any thread. */
 final class LockCodec {
 
-    /** The most records in a reply. A name has one for each scope and application that uses it. */
+    /** The maximum number of records in a reply. A name has one for each scope and application that uses it. */
     static final int MAX_RECORDS = 64;
 
     /** Times and durations are below this, some 9,000 years, so that sums of them do not overflow. */

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the names of locks that two applications use without a scope. The node that notices it tells the other one, which
- * may never see a record of this application: that was refused each time, or its record is forgotten. On the loop.
+ * Detects lock names that two applications use without a scope. The node that detects it notifies the other one, which
+ * may never see a record of this application: it was refused each time, or its record has expired. On the loop.
  */
 final class LockConflicts {
 
@@ -22,7 +22,7 @@ final class LockConflicts {
     private final LockTable table;
     private final NameConflicts conflicts;
 
-    /** The names that this node has asked for, and the applications that were told of that. */
+    /** The names that this node has requested, and the applications that were notified of that. */
     private final Map<String, Set<Scope>> used = new Recent<>(MOST_NAMES);
 
     LockConflicts(LockContext context, LockTable table, NameConflicts conflicts) {
@@ -37,7 +37,7 @@ final class LockConflicts {
         review(name);
     }
 
-    /** Looks at the records of a name. */
+    /** Checks the records of a name. */
     void review(String name) {
         Set<Scope> told = used.get(name);
         if (told == null && table.get(name, context.scope()) == null) {

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All that a {@link LockMachine} knows of its node and does there. On the loop; callbacks come later, on the loop too. */
+/** The clocks, messaging and storage of a {@link LockMachine}. On the loop; callbacks run later, on the loop too. */
 interface LockContext {
 
     NodeId self();

@@ -12,18 +12,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of one run of a node (docs/protocol.md, Locks). The leader of a name's election decides, and the others ask it.
- * A state machine: clocks, messages and the disk are behind its {@link LockContext}. On the loop.
+ * The locks of a node between one start and stop (docs/protocol.md, Locks). The leader of a name's election decides,
+ * and the other nodes send it requests. A state machine: clocks, messages and the disk are behind its
+ * {@link LockContext}. On the loop.
  */
 final class LockMachine {
 
-    /** How often elections are looked at while this node takes part in any. */
+    /** How often elections are checked while this node takes part in any. */
     static final long PERIOD_MILLIS = 250;
 
     /** How soon a request is repeated. */
     private static final long RETRY_MILLIS = 25;
 
-    /** How often all records are looked at. */
+    /** How often all records are scanned. */
     private static final long SWEEP_MILLIS = 10_000;
 
     private final LockContext context;

@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** The names under which the cluster knows locks. */
+/** Maps the lock names of applications to valid names of elections. */
 final class LockNames {
 
     /** Nodes of e3651f1 hold a lock by leading the election with this prefix. */

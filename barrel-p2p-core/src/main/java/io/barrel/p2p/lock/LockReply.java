@@ -17,9 +17,9 @@ record LockReply(Outcome outcome, String detail, List<Timed> records) {
         RETRY,
         /** The node holds the lock by leading its election, as nodes of e3651f1 do. */
         FOREIGN,
-        /** There is no room for the record. */
+        /** There is no capacity for the record. */
         FAILED,
-        /** It is not known whether the request was carried out. Also stands for a missing reply. */
+        /** It is not known whether the request was applied. Also stands for a missing reply. */
         UNKNOWN
     }
 

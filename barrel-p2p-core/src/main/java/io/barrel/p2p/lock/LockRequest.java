@@ -4,7 +4,7 @@ import io.barrel.p2p.scope.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node asks of another about a lock. Every request is idempotent.
+ * A request from one node to another about a lock. Every request is idempotent.
  *
  * @param scope that of the sender
  * @param token the same for all requests about one grant
@@ -24,7 +24,7 @@ record LockRequest(
         ACQUIRE,
         /** Asks the leader for a new end. */
         EXTEND,
-        /** Tells the leader that the holder has finished. */
+        /** Notifies the leader that the holder has finished. */
         RELEASE,
         /** Asks the leader to end the grant with that token, for an operator on any node. */
         FREE,
@@ -32,7 +32,7 @@ record LockRequest(
         READ,
         /** As {@link #READ}, by a new leader. The receiver ignores the replies of former leaders from then on. */
         TAKE_OVER,
-        /** Tells that the application of the sender uses the name too. */
+        /** Reports that the application of the sender uses the name too. */
         CONFLICT,
         /** Asks the {@link Coordinator} to lead the election of a name that has no candidates. */
         OPEN

@@ -18,13 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The locks that this node asks for and holds. Repeats each request until a leader has decided. On the loop. */
+/** The client side of locks: those that this node requests and holds. Retries until a leader decides. On the loop. */
 final class LockRequests {
 
     /** How long a holder waits for the leader before it writes the release itself. */
     private static final long RELEASE_MILLIS = 2_000;
 
-    /** How long this node tries to take back a request that may have been granted. */
+    /** How long this node tries to cancel a request that may have been granted. */
     private static final long TAKE_BACK_MILLIS = 600_000;
 
     /** So shortly before the end, the holder does not write: the leader may have granted the lock again. */
@@ -141,7 +141,7 @@ final class LockRequests {
         proceed(call);
     }
 
-    /** Repeats the requests that are not answered. */
+    /** Retries the requests that have no response. */
     void proceed() {
         List.copyOf(calls.values()).forEach(this::proceed);
     }

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * What {@link Locks} use of their node that stays the same over restarts.
+ * The dependencies of {@link Locks} that stay the same across restarts of the node.
  *
  * @param scope that of the node
  * @param elections elect the node that decides for a name
  * @param messaging carries requests and copies of records
  * @param roster tells whether a node is alive
  * @param neighbours the peers in the active view
- * @param conflicts is told of names that another application uses too
+ * @param conflicts collects the names that another application uses too
  * @param notRunning logs a warning once
  */
 public record LockServices(

@@ -12,9 +12,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest record of each name and scope that this node knows, from the replica or from a message. A message also tells
- * the time that is left, so that no wall clocks are compared as long as a node runs that has heard of the grant. On the
- * loop.
+ * The newest record of each name and scope that this node knows, from the replica or from a message. A message also
+ * carries the remaining time, so that no wall clocks are compared as long as a node that received the grant is
+ * running. On the loop.
  */
 final class LockTable {
 
@@ -55,7 +55,7 @@ final class LockTable {
             if (deadline == null) {
                 return Math.max(0, byWall);
             }
-            // The monotonic clock stands still while a machine is suspended.
+            // The monotonic clock stops while a machine is suspended.
             return Math.max(0, Math.min(deadline - context.now(), byWall + LockRecord.SKEW_MILLIS));
         }
 
@@ -142,7 +142,7 @@ final class LockTable {
         take(record).deadline = context.now() + millis;
     }
 
-    /** Takes records of a reply. Only the holder can put off a known end: it may be waiting for an extension. */
+    /** Merges the records of a reply. Only the holder can postpone a known end: it may be waiting for an extension. */
     void learn(NodeId from, List<Timed> records) {
         for (Timed timed : records) {
             Known known = take(timed.record());
@@ -170,7 +170,7 @@ final class LockTable {
         return known;
     }
 
-    /** Forgets the records that are over. */
+    /** Removes the expired records. */
     void sweep() {
         long wall = context.wallMillis();
         size = 0;

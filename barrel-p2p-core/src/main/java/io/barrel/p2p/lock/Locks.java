@@ -33,7 +33,7 @@ public final class Locks implements Capability {
     /** How long a request waits for a leader to decide. Longer than a node that finds no other waits before it leads. */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** The most requests of a node that wait at a time. */
+    /** The maximum number of requests of a node that wait at a time. */
     static final int MAX_CALLS = 10_000;
 
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "lock";
@@ -91,7 +91,7 @@ public final class Locks implements Capability {
         return onLoop(List.of(), (machine, result) -> result.accept(machine.held()));
     }
 
-    /** Ends a lock, whichever node has it; {@link Result#REFUSED} if it is not held. The holder is not told. */
+    /** Ends a lock, whichever node has it; {@link Result#REFUSED} if it is not held. The holder is not notified. */
     public CompletableFuture<Result> free(String name) {
         String known = LockNames.of(name);
         return call((requests, result) ->
@@ -154,7 +154,7 @@ public final class Locks implements Capability {
 
     @Override
     public void registerHandlers(Handlers handlers) {
-        // In order, so that a request that is taken back does not overtake the request itself.
+        // In order, so that a cancellation does not overtake its request.
         handlers.add(ADDRESS, this::received);
         handlers.add(COPY_ADDRESS, MessageHandler.unordered(this::copy));
     }

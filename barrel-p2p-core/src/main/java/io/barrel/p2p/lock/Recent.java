@@ -3,7 +3,7 @@ package io.barrel.p2p.lock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map that drops the least recently used key when it has too many. */
+/** An LRU map: evicts the least recently used key when it exceeds its maximum size. */
 final class Recent<K, V> extends LinkedHashMap<K, V> {
 
     private static final long serialVersionUID = 1;

@@ -88,7 +88,7 @@ final class RunningLocks implements LockContext {
         machine.candidacies().close();
     }
 
-    /** Tells the machine the values of these keys. On the loop. */
+    /** Passes the values of these keys to the machine. On the loop. */
     void read(Collection<ByteString> keys) {
         run(of -> {
             for (ByteString key : keys) {
@@ -169,7 +169,7 @@ final class RunningLocks implements LockContext {
         return to.isEmpty() ? CompletableFuture.completedFuture(null) : copied;
     }
 
-    /** Goes on on the loop. */
+    /** Continues on the loop when the stage completes. */
     @SuppressWarnings("FutureReturnValueIgnored") // posting does not fail
     private <T> void then(CompletionStage<T> stage, BiConsumer<T, @Nullable Throwable> next) {
         stage.whenComplete((value, failure) -> post(of -> next.accept(value, failure)));

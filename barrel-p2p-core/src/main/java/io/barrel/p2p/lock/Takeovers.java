@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when a new leader knows enough to decide. The replica may lack the last writes of its predecessor, so it asks all
- * candidates for their records: a holder is always one of them. It asks its neighbours too: if one has crashed unnoticed, the
- * claim of a competing candidate may not have got through. On the loop.
+ * Decides when a new leader knows enough to grant a lock. The replica may lack the last writes of its predecessor, so
+ * it requests the records of all candidates: a holder is always one of them. It queries its neighbours too: if one has
+ * crashed undetected, the claim of a competing candidate may not have arrived. On the loop.
  */
 final class Takeovers {
 

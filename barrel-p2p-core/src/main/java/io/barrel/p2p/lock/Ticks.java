@@ -10,7 +10,7 @@ final class Ticks {
     /** A scheduler that was busy makes up for the ticks of a fixed rate at once. Such calls follow each other this soon. */
     private static final long CATCH_UP_GAP_MILLIS = 50;
 
-    /** Calls count as catching up for this long, so that a task with a very short interval is not refused for ever. */
+    /** Calls count as catching up for this long, so that a task with a very short interval is not refused forever. */
     private static final long CATCH_UP_MILLIS = 2_000;
 
     private record Key(String name, String task) {}

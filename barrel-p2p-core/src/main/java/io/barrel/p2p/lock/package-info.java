@@ -1,4 +1,4 @@
-/** Locks with an end, for the starter's ShedLock provider (docs/protocol.md, Locks). Internal. */
+/** Locks that expire (leases), for the starter's ShedLock provider (docs/protocol.md, Locks). Internal. */
 @NullMarked
 package io.barrel.p2p.lock;
 

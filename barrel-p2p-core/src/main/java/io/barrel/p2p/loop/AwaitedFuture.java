@@ -10,8 +10,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future of a request. If a thread waits for it, and the application has added no stages, that thread completes it. So no further
- * thread is woken in between.
+ * A future whose completion can be handed off to the thread that is blocked on it, provided the application has added
+ * no dependent stages. That saves waking an intermediate thread.
  */
 public class AwaitedFuture<T> extends CompletableFuture<T> {
 
@@ -21,10 +21,10 @@ public class AwaitedFuture<T> extends CompletableFuture<T> {
 
     private final int ownStages;
 
-    /** The thread that waits, then the completion that it runs; null if none waits. */
+    /** The waiting thread, then the completion handed to it; null if none waits. */
     private volatile @Nullable Object waiting;
 
-    /** Whether others wake the thread that waits when they complete this. Only for that thread. */
+    /** Whether the stage that unparks the waiter on completion is registered. Only for that thread. */
     private boolean wakes;
 
     /**
@@ -36,7 +36,7 @@ public class AwaitedFuture<T> extends CompletableFuture<T> {
         this.ownStages = ownStages;
     }
 
-    /** Has the thread that waits run a completion; false if none waits, or stages of the application would run on it. */
+    /** Hands a completion to the waiting thread; false if none waits, or stages of the application would run on it. */
     public final boolean hand(Runnable completion) {
         Object waits = waiting;
         // One more stage wakes the thread.
@@ -70,8 +70,8 @@ public class AwaitedFuture<T> extends CompletableFuture<T> {
     }
 
     /**
-     * Waits for a completion and runs it. Returns without one if the time is up, if the thread is interrupted, or if another thread waits
-     * already; those of a fork-join pool wait in the usual way, because the pool makes up for them then.
+     * Waits for a completion and runs it. Returns without one on timeout or interrupt, or if another thread waits
+     * already. Fork-join workers wait in the usual way, so that their pool can compensate.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // it only wakes this thread
     private void await(long nanos) {

@@ -9,10 +9,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Completes futures on other threads than the loop, because their dependent stages are code of the application. Futures
- * that one frame completes are completed together, because waking a thread for each costs more than the completion. Every
- * future is completed: later if too many wait or there is no memory for a thread, or on the present thread if there is no
- * other any more.
+ * Completes futures off the loop, because their dependent stages are application code. The completions caused by one
+ * frame are batched, because waking a thread for each costs more than the completion. Every future is completed:
+ * later if the executor is saturated or there is no memory for a thread, or on the calling thread after shutdown.
  */
 public final class Completions {
 
@@ -24,7 +23,7 @@ public final class Completions {
     private final ExecutorService executor;
     private final Loop loop;
 
-    /** What the executor did not take, and is to get again. */
+    /** Batches that the executor rejected, to be retried. */
     private final Queue<Runnable> postponed = new ConcurrentLinkedQueue<>();
 
     private List<Runnable> gathered = new ArrayList<>();
@@ -34,25 +33,25 @@ public final class Completions {
 
     private int turns;
 
-    /** Completes futures on that executor. If it refuses a task, it is asked again a little later from the loop. */
+    /** Completes futures on that executor. Rejected tasks are retried a little later from the loop. */
     public Completions(ExecutorService executor, Loop loop) {
         this.executor = executor;
         this.loop = loop;
     }
 
-    /** Collects completions from now on, until {@link #end} was called as often as this method. On the loop. */
+    /** Batches completions until the matching {@link #end}. Calls may be nested. On the loop. */
     public void begin() {
         turns++;
     }
 
-    /** Passes on what was collected, unless another {@link #begin} has no end yet. On the loop. */
+    /** Flushes the batch, unless an outer {@link #begin} is still open. On the loop. */
     public void end() {
         if (--turns == 0) {
             flush();
         }
     }
 
-    /** Completes so many futures at the end of the current turn, or before. On the loop. */
+    /** Completes that many futures at the end of the current batch at the latest. On the loop. */
     void add(Runnable completion, int completed) {
         if (turns == 0) {
             execute(completion);
@@ -91,7 +90,7 @@ public final class Completions {
                 loop.schedule(this::retry, RETRY);
                 return;
             } catch (RejectedExecutionException e) {
-                // The loop has ended, so blocking this thread does no harm.
+                // The loop has ended, so this thread may block.
             }
         }
         finish();
@@ -104,7 +103,7 @@ public final class Completions {
         }
     }
 
-    /** Completes on this thread what the executor has not taken. To be called after the loop has ended: then nothing tries again. */
+    /** Runs rejected completions on this thread. To be called after the loop has ended, when nothing retries them. */
     public void finish() {
         for (Runnable batch = postponed.poll(); batch != null; batch = postponed.poll()) {
             batch.run();

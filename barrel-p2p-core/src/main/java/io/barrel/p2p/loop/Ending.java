@@ -3,15 +3,15 @@ package io.barrel.p2p.loop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The steps of a stop. Each is taken even if one before it has failed: if the jar was replaced while the process ran, any
- * step may fail because a class cannot be loaded. Created together with what it stops, so that its own class is loaded by
- * then. For one thread.
+ * Runs shutdown steps, each even if an earlier one has failed: if the jar was replaced while the process ran, any
+ * step may fail because a class cannot be loaded. Created together with what it stops, so that its own class is
+ * loaded by then. For one thread.
  */
 public final class Ending {
 
     private @Nullable Throwable failure;
 
-    /** Takes a step. If it fails, {@link #end} throws the failure. */
+    /** Runs a step. If it fails, {@link #end} throws the failure. */
     public void step(Runnable step) {
         try {
             step.run();

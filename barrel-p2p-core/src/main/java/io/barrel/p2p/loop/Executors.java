@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Ways to stop the executors of a node. */
+/** Shuts down executors within a grace period. */
 public final class Executors {
 
     /** How long interrupted tasks are awaited. One that ignores the interrupt keeps its thread. */

@@ -3,7 +3,10 @@ package io.barrel.p2p.loop;
 import io.barrel.p2p.messaging.Delivery;
 import org.jspecify.annotations.Nullable;
 
-/** The message that the current thread handles. Messages that it sends meanwhile are sent by the handler of that message. */
+/**
+ * Thread-local context: the message whose handler the current thread runs. Messages sent meanwhile count as nested in
+ * it.
+ */
 public final class Handling {
 
     private static final ThreadLocal<@Nullable Delivery> current = new ThreadLocal<>();
@@ -16,13 +19,13 @@ public final class Handling {
         return delivery == null ? null : delivery.handled();
     }
 
-    /** From now on this thread works for the handler of that message; null for none. */
+    /** Sets the context of this thread; null for none. */
     public static void set(@Nullable Delivery delivery) {
         // Not removed if null: the thread would need another entry for its next message.
         current.set(delivery);
     }
 
-    /** Wraps a task for another thread, so that it works for the same handler as this thread. */
+    /** Wraps a task so that it runs in the context of the calling thread. */
     public static Runnable onBehalf(Runnable task) {
         Delivery handled = current();
         return () -> {

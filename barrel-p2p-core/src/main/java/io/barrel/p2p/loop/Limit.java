@@ -4,7 +4,7 @@ import io.barrel.p2p.memory.Budget;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
-/** Limits how much of one kind may be under way, by number and by bytes. Any thread. */
+/** Bounds the in-flight operations of one kind, by count and by bytes. Any thread. */
 public final class Limit {
 
     private final String what;
@@ -16,7 +16,7 @@ public final class Limit {
      * A limit of which nothing is in use.
      *
      * @param what the kind in the plural, such as {@code messages}
-     * @param budgets for the bytes of all together; each must have room
+     * @param budgets for the total bytes; each must have capacity
      */
     public Limit(String what, int most, Budget... budgets) {
         this.what = what;
@@ -30,7 +30,7 @@ public final class Limit {
         return new Budget(most, most + " bytes of " + what + " are under way already");
     }
 
-    /** Takes a place. Returns null, or a text that says which limit is reached. */
+    /** Acquires a permit. Returns null on success, otherwise a text that names the exhausted limit. */
     public @Nullable String take(int size) {
         if (!places.tryAcquire()) {
             return most + " " + what + " are under way already";
@@ -47,12 +47,12 @@ public final class Limit {
         return null;
     }
 
-    /** Gives back a place. */
+    /** Releases a permit. */
     void giveBack(int size) {
         giveBack(1, size);
     }
 
-    /** Gives back places of so many bytes together. */
+    /** Releases several permits with that total size in bytes. */
     public void giveBack(int taken, int size) {
         places.release(taken);
         for (Budget budget : budgets) {
@@ -60,12 +60,12 @@ public final class Limit {
         }
     }
 
-    /** How many places are taken. */
+    /** How many permits are in use. */
     public int taken() {
         return most - places.availablePermits();
     }
 
-    /** How many of the places are taken, from 0 to 1. */
+    /** The share of permits in use, from 0 to 1. */
     public double fullness() {
         return (double) taken() / most;
     }

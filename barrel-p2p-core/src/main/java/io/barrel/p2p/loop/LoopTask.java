@@ -2,10 +2,13 @@ package io.barrel.p2p.loop;
 
 import org.jspecify.annotations.Nullable;
 
-/** A task that another thread gives to the loop, and waits for. It ends on the loop, or after the loop has ended. */
+/**
+ * A task that another thread submits to the loop and waits for. It finishes on the loop, or after the loop has
+ * terminated.
+ */
 public abstract class LoopTask implements Runnable {
 
-    /** The neighbours in the list of those that have begun and not ended. Used by the loop only. */
+    /** Links of the list of started, unfinished tasks. Used by the loop only. */
     @Nullable
     LoopTask before;
 
@@ -28,7 +31,7 @@ public abstract class LoopTask implements Runnable {
         return ended;
     }
 
-    /** Ends it; false if it had ended. */
+    /** Marks it as done; false if it was already. */
     protected final boolean end() {
         boolean first = !ended;
         ended = true;

@@ -9,9 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A task that another thread gives to the loop, and the future for its result. It ends on the loop, or after the loop has
- * ended. The future is completed on another thread, and its stages work for the same handler as the code that made the
- * request.
+ * A call from another thread to the loop, with the future for its result. It finishes on the loop, or after the loop
+ * has terminated. The future is completed off the loop, and its stages run in the handler context of the caller.
  *
  * @param <T> the result
  */
@@ -23,23 +22,23 @@ public final class Request<T> extends LoopTask {
     private final AwaitedFuture<T> future;
     private @Nullable Delivery within;
 
-    /** What to do for a request. */
+    /** The work of a call. */
     public interface Task<T> {
 
-        /** The limit has room for it, so it may take memory. On the thread that makes the request. */
+        /** The call is within its limit, so it may allocate memory. On the calling thread. */
         default void admitted() {}
 
         /** Begins the task. On the loop; if it throws, the request fails with that. */
         void begin(Request<T> request);
 
         /**
-         * The failure of a request that is refused because of a limit.
+         * The exception for a call that is rejected because of a limit.
          *
-         * @param limit the reason, such as {@code 64 joins are under way already}
+         * @param limit the reason, such as {@code 64 joins are in flight already}
          */
         Exception refused(String limit);
 
-        /** The failure of a request that has not ended when the node stops. */
+        /** The exception for a call that is pending when the node stops. */
         Exception stopped();
 
         /**
@@ -50,7 +49,7 @@ public final class Request<T> extends LoopTask {
             return false;
         }
 
-        /** Whether cancelling the future ends the request. If not, the request counts for its limit until the task ends it. */
+        /** Whether cancelling the future ends the call. If not, it holds its permit until the task ends it. */
         default boolean endsWhenCancelled() {
             return !isDetached();
         }
@@ -58,7 +57,7 @@ public final class Request<T> extends LoopTask {
         /** The caller does not wait any more. On the loop. */
         default void cancelled() {}
 
-        /** A task made of these parts. */
+        /** A task composed of these functions. */
         static <T> Task<T> of(
                 Consumer<Request<T>> begin, Function<String, Exception> refused, Supplier<Exception> stopped) {
             return new Task<>() {
@@ -119,7 +118,7 @@ public final class Request<T> extends LoopTask {
         return future;
     }
 
-    /** Begins the task, on the loop, which must know of an {@link Error}. */
+    /** Starts the task on the loop. An {@link Error} is rethrown, so that the loop sees it. */
     @Override
     public void run() {
         try {
@@ -164,7 +163,7 @@ public final class Request<T> extends LoopTask {
         }
     }
 
-    /** To the thread that waits, or else to any but the loop. */
+    /** Hands the completion to the waiting thread, or else runs it off the loop. */
     private void pass(Runnable completion) {
         if (!future.hand(completion)) {
             complete(completion, 1);

@@ -9,16 +9,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes tasks of other threads to the loop, and their results back. The tasks wait in one queue, which the loop takes in
- * one turn, so that many tasks need only one wake-up. Futures are completed on threads of their own. Every future
- * completes, also when the node stops.
+ * The queue of calls from other threads to the loop. The loop drains it in batches, so that many tasks need only one
+ * wake-up. Futures are completed off the loop. Every future completes, also when the node stops.
  */
 public final class Requests {
 
-    /** How many tasks are taken in one turn, before other work of the loop has its turn. */
+    /** Maximum number of tasks in a batch, after which the loop does other work. */
     static final int TURN = 1_024;
 
-    /** A turn ends after so many microseconds, too. */
+    /** Maximum duration of a batch, in microseconds. */
     static final int LONGEST_MICROS = 1_000;
 
     private final Loop loop;
@@ -27,10 +26,10 @@ public final class Requests {
     private final AtomicBoolean due = new AtomicBoolean();
     private volatile boolean closed;
 
-    /** The latest that has begun and not ended. Used by the loop only. */
+    /** Tail of the list of started, unfinished tasks. Used by the loop only. */
     private @Nullable LoopTask open;
 
-    /** Creates it without requests. */
+    /** Creates an instance with no requests. */
     public Requests(Loop loop, Completions completions) {
         this.loop = loop;
         this.completions = completions;
@@ -52,9 +51,9 @@ public final class Requests {
     }
 
     /**
-     * Has the loop take tasks.
+     * Schedules a drain of the queue.
      *
-     * @param later when it has done what is due, and has read the packets that have come
+     * @param later whether to wait until due tasks have run and received packets are read
      */
     private void wake(boolean later) {
         try {
@@ -75,7 +74,7 @@ public final class Requests {
     }
 
     /**
-     * Gives a task to the loop. Any thread; never blocks.
+     * Submits a task to the loop. Any thread; never blocks.
      *
      * @param limit the limit that the task counts for until the request has ended
      * @param size in bytes
@@ -140,7 +139,7 @@ public final class Requests {
         }
     }
 
-    /** Begins what another thread has given to the loop. On the loop. */
+    /** Starts a task that another thread has submitted. On the loop. */
     public void begin(LoopTask task) {
         task.before = open;
         if (open != null) {

@@ -4,8 +4,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
 /**
- * Makes threads that report when a task ends for want of memory or of a class. Where the application is called, its {@link LinkageError} is caught,
- * so the node's own work was cut short, and what waits behind it would wait for ever. Other failures go to the handler that the thread had.
+ * Creates threads that report an uncaught {@link OutOfMemoryError} or {@link LinkageError} as fatal. Linkage errors
+ * of application code are caught where it is called, so these have aborted the node's own work, and whatever depends
+ * on it would wait for ever. Other failures go to the thread's previous handler.
  */
 public final class UncaughtErrors implements ThreadFactory {
 

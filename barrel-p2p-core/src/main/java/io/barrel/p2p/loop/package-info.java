@@ -1,4 +1,4 @@
-/** How other threads pass tasks to the loop of a node and get results, its timers, and how its threads end. */
+/** Calls from other threads to the event loop of a node, their completion, timers, and the shutdown of executors. */
 @NullMarked
 package io.barrel.p2p.loop;
 

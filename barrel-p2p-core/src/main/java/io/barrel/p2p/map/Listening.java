@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener to a map, and the changed keys for which it was not called yet. It is called for one key after the other,
- * with the value that the key has at that time. Any thread.
+ * Dispatches changes to one map listener, and holds the changed keys that are still pending. The listener is called
+ * for one key at a time, with the value that the key has at that time. Any thread.
  */
 final class Listening<K, V> {
 
@@ -131,7 +131,7 @@ final class Listening<K, V> {
                     return;
                 }
                 ByteString key = keys.next();
-                // Removed before it is read: a change from then on is told again.
+                // Removed before it is read: a later change is notified again.
                 keys.remove();
                 tell(key);
             }
@@ -141,7 +141,7 @@ final class Listening<K, V> {
         }
     }
 
-    /** The formats of keys and values are code of the application, as the listener is. */
+    /** The formats of keys and values are application code, as the listener is. */
     private void tell(ByteString bytes) {
         try {
             if (only == null) {

@@ -34,7 +34,7 @@ public final class LockMap {
         this.replica = node.part(MapsReplica.NAME, MapsReplica.class);
     }
 
-    /** The keys whose values have changed according to a notice of any part. */
+    /** The keys whose values have changed according to a notice of any replicated state. */
     public static Set<ByteString> changed(PartNotice notice) {
         return notice instanceof MapNotice of ? of.changed().getOrDefault(NAME, Set.of()) : Set.of();
     }

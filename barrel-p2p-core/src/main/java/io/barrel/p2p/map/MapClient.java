@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A map with the types of an application. Of the {@linkplain MapKeys forms of a key} the one written last counts, and
- * {@link #remove} removes all. Any thread.
+ * Implements {@link ReplicatedMap}. Of the {@linkplain MapKeys serialized forms of a key} the one written last wins,
+ * and {@link #remove} removes all. Any thread.
  */
 final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
@@ -80,7 +80,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         return readValue(value);
     }
 
-    /** The value of a key without the writes that are under way. */
+    /** The value of a key without the writes that are in progress. */
     Optional<V> read(SerializedKey key) {
         return node.running().flatMap(view -> readValue(stored(view, key)));
     }
@@ -100,7 +100,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         return view.get(name, key.form());
     }
 
-    /** The form in which the calling thread has last written a key, while that write is under way. */
+    /** The form in which the calling thread has last written a key, while that write is in progress. */
     private @Nullable ByteString pendingForm(SerializedKey key) {
         Object identity = key.identity();
         PendingWrites.Write<ByteString> own =

@@ -11,8 +11,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of maps as lines (docs/how-to/backup.md). Values of {@code putWhileHere} have none: they end with their
- * writer. One object serves one export, which must give it the removal of a whole map before the keys of that map.
+ * The export and import format of map entries (docs/how-to/backup.md). Values of {@code putWhileHere} are not
+ * exported: they end with their writer. One object serves one export, which must pass it the removal of a whole map
+ * before the keys of that map.
  */
 public final class MapLines implements EntryFormat {
 

@@ -36,7 +36,7 @@ final class MapMeters {
         return maps.stream().mapToInt(count).sum();
     }
 
-    /** A write was refused for want of room. */
+    /** A write was refused because the map is full. */
     void refused() {
         full.forEach(Counter::increment);
     }

@@ -24,13 +24,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The maps of a node that may be started and stopped. Any thread. */
+/** Implements {@link ReplicatedMaps}, across restarts of the node. Any thread. */
 public final class MapsClient implements ReplicatedMaps, Capability {
 
     /** For how many maps it is logged that their entries cannot be read. */
     private static final int MOST_LINES = 100;
 
-    /** After so long, a listener for which there was no thread is tried again. */
+    /** After so long, a listener for which there was no thread is retried. */
     private static final long RETRY_MILLIS = 1_000;
 
     static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
@@ -91,7 +91,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         return view;
     }
 
-    /** The writes of each thread that are under way. */
+    /** The writes of each thread that are in progress. */
     PendingWrites<ByteString, ByteString> pending() {
         return pending;
     }
@@ -116,7 +116,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
     }
 
     /**
-     * Has changes applied, and waits until they are on disk.
+     * Applies changes, and waits until they are on disk.
      *
      * @param changes calls {@link #apply} for each
      */

@@ -40,15 +40,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of all maps of the application, as one node has them (docs/protocol.md, Maps). {@link #view} may be
- * called by any thread, everything else only on the loop.
+ * The local replica of all maps of the application (docs/protocol.md, Maps). {@link #view} may be called by any
+ * thread, everything else only on the loop.
  */
 public final class MapsReplica extends LwwPart implements DurablePart {
 
-    /** Its name as a part of a node. */
+    /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:maps";
 
-    /** The longest wait for a time of day, because the clock may be set meanwhile. */
+    /** The longest wait for a wall-clock time, because the clock may be set meanwhile. */
     private static final long LONGEST_WAIT_MILLIS = 60_000;
 
     private final PartPorts ports;
@@ -199,7 +199,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         return writeTombstone(MapEntryCodec.encode(new MapKey(map, form)), now);
     }
 
-    /** Has a value written if the limits of all maps allow it. */
+    /** Writes a value if the limits of all maps allow it. */
     private Answer put(
             ByteString key, ByteString content, long expiresAt, long life, Function<ByteString, Answer> write) {
         ReplicaEntry before = map().replica().get(key);
@@ -267,7 +267,7 @@ public final class MapsReplica extends LwwPart implements DurablePart {
         }
     }
 
-    /** Updates what is shown of a key. */
+    /** Updates the view of a key. */
     private void show(MapKey key, @Nullable ReplicaEntry entry) {
         ByteString bytes = entry == null ? null : entry.value();
         if (entry == null || bytes == null) {

@@ -114,7 +114,7 @@ final class MapsView {
         return keys(map).size();
     }
 
-    /** The size of a map when these writes, of which any may have been carried out, all are. */
+    /** The size of a map when these writes, of which any may have been applied, all are. */
     synchronized int size(String map, PendingWrites.Snapshot<ByteString, ByteString> pending) {
         Set<ByteString> keys = pending.clear() ? Set.of() : keys(map);
         int size = keys.size();
@@ -144,7 +144,7 @@ final class MapsView {
                 .toList();
     }
 
-    /** Shows the value of a key; returns whether it was another one before. */
+    /** Makes the value of a key visible; returns whether it has changed. */
     synchronized boolean show(MapKey key, ReplicaEntry entry, ByteString value) {
         Content content = maps.computeIfAbsent(key.map(), name -> new Content());
         content.hidden.remove(key.key());

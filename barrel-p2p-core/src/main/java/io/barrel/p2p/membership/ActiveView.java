@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounded list of peers this node has an edge with, oldest first. A list, not a map: it holds five, seldom more.
+ * The active view of HyParView, oldest peer first. Bounded; a list, not a map: it holds five, seldom more.
  */
 final class ActiveView {
 

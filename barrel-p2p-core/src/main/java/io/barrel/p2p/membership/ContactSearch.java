@@ -1,32 +1,32 @@
 package io.barrel.p2p.membership;
 
 /**
- * Decides when to look for a contact: at the start, repeatedly and with growing pauses while there is no active peer,
- * and from time to time while this node knows only its active peers. Without the latter, two of three nodes that forgot
- * the third would never look again, nor would a small group in which all are neighbours.
+ * Decides when to search for a contact (a seed node): at the start, with exponential backoff while there is no active
+ * peer, and periodically while this node knows only its active peers. Without the latter, two of three nodes that
+ * dropped the third would never search again, nor would a small group in which all are neighbours.
  *
- * <p>Contacts that were never met may belong to another group of nodes. They are looked for soon after this node
- * joined, and then at growing intervals: nodes that start together may have found each other in pairs only.
+ * <p>Unknown contacts may belong to another group of nodes. They are searched for soon after this node joined, and
+ * then at growing intervals: nodes that start together may have found each other in pairs only.
  */
 final class ContactSearch {
 
     /**
-     * The longest pause of an isolated node, jitter included: after searches that take as long, or if it is configured
+     * The max backoff of an isolated node, jitter included: after searches that take as long, or if it is configured
      * so.
      */
     static final long MAX_PAUSE_MILLIS = 30_000;
 
-    /** The longest pause otherwise: the last of several nodes to start may be the one that the others know. */
+    /** The max backoff otherwise: the last of several nodes to start may be the one that the others know. */
     static final long USUAL_PAUSE_MILLIS = 5_000;
 
-    /** The pause of a node that knows only its active peers. */
+    /** The search interval of a node that knows only its active peers. */
     static final long JOINED_PAUSE_MILLIS = 60_000;
 
-    /** The first pause before looking for contacts that were never met; each further pause is twice as long. */
+    /** The initial backoff of the search for unknown contacts; it doubles each time. */
     static final long FIRST_STRANGER_MILLIS = 1_000;
 
     /**
-     * The longest of these pauses, in heal periods. Not shorter, because looking up contacts costs other systems, too.
+     * The max of that backoff, in heal periods. Not shorter, because looking up contacts loads other systems, too.
      */
     static final int HEAL_PERIODS_PER_STRANGER = 10;
 
@@ -98,7 +98,7 @@ final class ContactSearch {
         }
     }
 
-    /** When {@link #check} may have something to do; {@link Long#MAX_VALUE} while a search is under way. */
+    /** When {@link #check} may have something to do; {@link Long#MAX_VALUE} while a search is in progress. */
     long nextCheck() {
         long next = searching ? Long.MAX_VALUE : nextAt;
         return joined ? Math.min(next, nextStrangerAt) : next;

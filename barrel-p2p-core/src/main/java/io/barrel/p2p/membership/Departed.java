@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Peers that left, were refused or failed too often. What other nodes say of them is ignored for a while, so that
- * shuffles do not bring them back. A peer that contacts this node itself, or joins again, is removed from here.
+ * Peers that left, were refused or failed too often. Gossip about them is ignored for a while, so that shuffles do not
+ * bring them back. A peer that contacts this node itself, or joins again, is removed from here.
  */
 final class Departed {
 

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The edges this node asks for: from which peer, why and with what priority, from the dial until the peer was asked or
- * could not be reached. {@link EdgeProtocol} handles what peers answer and what they ask for.
+ * The outbound requests for edges: to which peer, why and with what priority, from the dial until the proposal is sent
+ * or the dial fails. {@link EdgeProtocol} handles the replies and the proposals of peers.
  */
 final class EdgeRequests {
 
@@ -42,7 +42,7 @@ final class EdgeRequests {
         this.proposals = new Proposals(around.config());
     }
 
-    /** Our proposal to a peer that has no answer yet. */
+    /** Our proposal to a peer that has no reply yet. */
     @Nullable
     Proposal to(NodeId peer) {
         return proposals.get(peer);
@@ -57,7 +57,7 @@ final class EdgeRequests {
         return proposals.size();
     }
 
-    /** Proposals that were given up because the peer did not answer. */
+    /** Proposals that timed out. */
     long timeouts() {
         return timeouts;
     }
@@ -98,8 +98,7 @@ final class EdgeRequests {
     }
 
     /**
-     * Asks a peer on this node's own initiative, once a link to it is up; does nothing if it is active or already
-     * asked.
+     * Proposes an edge to a peer, once a link to it is up; does nothing if it is active or has a proposal already.
      */
     void approach(Peer peer, Cause cause) {
         if (!active.contains(peer.node()) && !proposals.contains(peer.node()) && !proposals.isFull()) {
@@ -113,7 +112,7 @@ final class EdgeRequests {
         return views.passive().candidate(now, proposals::contains, active.isEmpty());
     }
 
-    /** Promotes passive peers while places of the active view are neither taken nor promised. */
+    /** Promotes passive peers while slots of the active view are neither taken nor reserved. */
     void fill(long now) {
         if (active.isFull()) {
             insistAt = OptionalLong.empty();
@@ -149,7 +148,7 @@ final class EdgeRequests {
         around.effects().connect(proposal.peer());
     }
 
-    /** The proposal is answered, or no longer needs an answer. */
+    /** The proposal is answered, or no longer needs a reply. */
     void withdraw(Proposal proposal) {
         proposals.remove(proposal);
         around.cancel(proposal.timer());
@@ -198,8 +197,7 @@ final class EdgeRequests {
     }
 
     /**
-     * Whether a place is free. Places for which peers were asked count as taken, except for our own proposal to this
-     * one.
+     * Whether a slot is free. Slots with a sent proposal count as taken, except for our proposal to this peer.
      */
     boolean hasRoom(@Nullable Proposal own) {
         int promised = proposals.awaiting() - (own != null && own.sent() ? 1 : 0);
@@ -211,7 +209,7 @@ final class EdgeRequests {
         ask(open(refuser, Cause.JOIN), now);
     }
 
-    /** Ends a proposal that did not lead to an edge. */
+    /** Abandons a proposal that did not lead to an edge. */
     void giveUp(Proposal own, long now) {
         withdraw(own);
         if (own.cause() == Cause.JOIN) {
@@ -227,7 +225,7 @@ final class EdgeRequests {
         }
     }
 
-    /** Asks once more: without this, two nodes that lose a proposal or its answer with their link are apart until it times out. */
+    /** Resends the proposal: if it or its reply was lost with the link, the nodes would be apart until it times out. */
     void onRelinked(NodeId peer) {
         Proposal own = proposals.get(peer);
         MembershipMessage asked = own == null ? null : own.message();
@@ -264,13 +262,13 @@ final class EdgeRequests {
         timeouts++;
         giveUp(own, now);
         if (own.sent()) {
-            // If the peer accepted and its answer was lost, this ends the edge on its side.
+            // If the peer accepted and its reply was lost, this ends the edge on its side.
             around.send(own.node(), new Disconnect(own.edge(), Disconnect.Reason.DROPPED));
         }
         failed(own, now);
     }
 
-    /** Gives up all proposals; peers that were asked are told that this node leaves. */
+    /** Abandons all proposals; peers that got one are notified that this node leaves. */
     void leave() {
         for (Proposal own : proposals.all()) {
             withdraw(own);

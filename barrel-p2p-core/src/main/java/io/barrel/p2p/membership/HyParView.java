@@ -19,7 +19,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * The membership machine of one node: HyParView (Leitão, Pereira, Rodrigues, DSN 2007) with edges that both sides agree
- * on. It has no thread, no clock and no socket: {@link #handle} takes what happened and when, and passes what is to be
+ * on. It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to
+ * be
  * done to the consumer given at construction, before it returns.
  *
  * <p>After every call: the active view holds at most {@code activeSize} peers, the passive view at most
@@ -226,7 +227,7 @@ public final class HyParView {
         }
     }
 
-    /** Before the start and after leaving: accepts no peer, and tells peers that use an edge that it does not exist. */
+    /** Before the start and after leaving: accepts no peer, and disconnects any edge that a peer uses. */
     private void answerWhileOut(NodeId from, MembershipMessage message, long now) {
         Disconnect.Reason reason = left ? Disconnect.Reason.LEAVING : Disconnect.Reason.UNKNOWN_EDGE;
         if (message instanceof Join join) {
@@ -351,7 +352,7 @@ public final class HyParView {
         return views.active().size();
     }
 
-    /** Proposals without an answer, at most {@code 2 * activeSize + 8}. */
+    /** Proposals without a reply, at most {@code 2 * activeSize + 8}. */
     public int pending() {
         return requests.pending();
     }
@@ -373,7 +374,7 @@ public final class HyParView {
         return left;
     }
 
-    /** Proposals that got no answer in time, since construction. */
+    /** Proposals that got no reply in time, since construction. */
     public long pendingTimeouts() {
         return requests.timeouts();
     }

@@ -7,7 +7,7 @@ import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.Set;
 
-/** Tells other nodes of a newcomer, by a random walk from each active peer of its contact (DSN 2007, section 4.2). */
+/** The FORWARD_JOIN of HyParView: a random walk from each active peer of the contact (DSN 2007, section 4.2). */
 final class JoinWalks {
 
     private final Surroundings around;

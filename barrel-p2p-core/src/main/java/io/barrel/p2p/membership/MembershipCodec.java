@@ -23,13 +23,13 @@ public final class MembershipCodec {
     /** The largest encoded message: a full sample and path of the longest names and hosts, with some reserve. */
     public static final int MAX_BYTES = 48 << 10;
 
-    /** The most peers in a sample: the largest shuffle length ({@link HyParViewConfig}). */
+    /** Max peers in a sample: the largest shuffle length ({@link HyParViewConfig}). */
     public static final int MAX_SAMPLE = 64;
 
-    /** The most nodes in a path: the longest walk ({@link HyParViewConfig}) and its origin. */
+    /** Max nodes in a path: the longest walk ({@link HyParViewConfig}) and its origin. */
     public static final int MAX_PATH = 33;
 
-    /** The most hops a walk may have left. */
+    /** Max hops a walk may have left. */
     public static final int MAX_TTL = 32;
 
     private MembershipCodec() {}

@@ -67,11 +67,11 @@ public sealed interface MembershipInput {
     /** Start: seek a contact, begin to shuffle. Also ends a {@link Leave}. */
     record Start() implements MembershipInput {}
 
-    /** Leave the overlay: tell the active peers, empty the views, answer no proposal until started again. */
+    /** Leave the overlay: notify the active peers, empty the views, accept no proposal until started again. */
     record Leave() implements MembershipInput {}
 
     /**
-     * A peer used an edge that this node does not have with it, in a message of another protocol: it is told once.
+     * A peer used an edge that this node does not have with it, in a message of another protocol: it is notified once.
      *
      * @param from the peer
      * @param edge the edge it used

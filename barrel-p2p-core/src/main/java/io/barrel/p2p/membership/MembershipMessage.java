@@ -29,13 +29,13 @@ public sealed interface MembershipMessage extends ProtocolMessage {
      * Proposes an edge.
      *
      * @param edge proposed by the sender
-     * @param priority what the receiver must give up for it
+     * @param priority whom the receiver must evict for it
      */
     record Neighbor(long edge, Priority priority) implements MembershipMessage {
 
-        /** What the receiver must give up for an edge. */
+        /** Whom the receiver must evict for an edge. */
         public enum Priority {
-            /** Nothing: it accepts if it has room. */
+            /** Nobody: it accepts if it has a free slot. */
             LOW,
             /**
              * Any peer: it must accept. The sender has no active peer, has had too few for long, is where a newcomer's
@@ -52,8 +52,8 @@ public sealed interface MembershipMessage extends ProtocolMessage {
      *
      * @param edge the proposed one
      * @param accepted whether the sender accepted the receiver as a neighbour
-     * @param displaced the peer that was given up for a nearer one; the receiver gives up a peer, too, and tells it to
-     *     link to this one; null if there is none
+     * @param displaced the peer that was evicted for a nearer one; the receiver evicts a peer, too, and redirects it
+     * to this one; null if there is none
      */
     record NeighborReply(
             long edge, boolean accepted, @Nullable Peer displaced) implements MembershipMessage {
@@ -74,7 +74,7 @@ public sealed interface MembershipMessage extends ProtocolMessage {
 
         /** Why an edge ends. */
         public enum Reason {
-            /** The sender made room. */
+            /** The sender freed a slot for another peer. */
             DROPPED,
             /** The sender leaves the overlay. */
             LEAVING,

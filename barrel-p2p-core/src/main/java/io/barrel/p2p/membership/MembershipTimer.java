@@ -18,7 +18,7 @@ public sealed interface MembershipTimer extends ProtocolTimer {
     /** Time to dial a peer that was lost. */
     record Heal() implements MembershipTimer {}
 
-    /** Time to look for a nearer peer. */
+    /** Time to search for a nearer peer. */
     record Approach() implements MembershipTimer {}
 
     /**

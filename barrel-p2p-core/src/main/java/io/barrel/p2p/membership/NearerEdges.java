@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which active peer is replaced by a nearer one: the optional step of X-BOT (Leitão, Marques, Pereira,
- * Rodrigues, SRDS 2009). Four nodes take part: two become neighbours, and the two that they give up for it become
- * neighbours in turn, so that none has fewer edges afterwards. The farthest peer of a view is never given up: without
- * such edges the regions of a network would lose each other.
+ * Rodrigues, SRDS 2009). Four nodes take part: two become neighbours, and the two that they evict for it become
+ * neighbours of each other, so that none has fewer edges afterwards. The farthest peer of a view is never evicted:
+ * without such edges the regions of a network would be partitioned.
  */
 final class NearerEdges {
 

@@ -13,16 +13,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounded set of known peers that are not active, and what is known of each: when it was last heard of, how often
- * it failed or refused, and until when it is not asked. The map is used to find a peer and the list to choose one. Only
- * the list is iterated, so that a run depends only on its inputs.
+ * The passive view of HyParView: a bounded set of inactive peers, each with when it was last seen, how often it failed
+ * or refused, and its backoff. The map is used to find a peer and the list to choose one. Only the list is iterated,
+ * so that the behaviour is deterministic.
  */
 final class PassiveView {
 
-    /** The longest wait after failures (docs/protocol.md, section 5.6). */
+    /** The max backoff after failures (docs/protocol.md, section 5.6). */
     static final long MAX_BACKOFF_MILLIS = 300_000;
 
-    /** The longest wait after refusals: a full peer may have room again soon. */
+    /** The max backoff after refusals: a full peer may have a free slot again soon. */
     static final long MAX_REFUSAL_MILLIS = 60_000;
 
     /**
@@ -87,7 +87,7 @@ final class PassiveView {
         }
     }
 
-    /** The peer itself was heard, at this address: remembers it. */
+    /** The peer itself was seen at this address: adds it. */
     void keep(Peer peer, long now) {
         heard(peer, now, Set.of());
         linked(peer, now);
@@ -131,7 +131,7 @@ final class PassiveView {
         return false;
     }
 
-    /** The peer is well, but refused this node or gave it up: others are asked first. */
+    /** The peer is healthy, but refused or evicted this node: others are tried first. */
     void refused(NodeId node, long now) {
         Entry entry = byNode.get(node);
         if (entry != null) {
@@ -143,7 +143,7 @@ final class PassiveView {
         }
     }
 
-    /** The overlay changed, so peers that had no room may have some now. */
+    /** The overlay changed, so peers that were full may have a free slot now. */
     void forgetRefusals() {
         for (Entry entry : entries) {
             entry.refusals = 0;
@@ -241,8 +241,7 @@ final class PassiveView {
     }
 
     /**
-     * The entry to remove from a full view: one not heard of for passive-max-age, else one of {@code giveWay}, else
-     * any.
+     * The entry to evict from a full view: one not seen for passive-max-age, else one of {@code giveWay}, else any.
      */
     private Entry victim(long now, Set<NodeId> giveWay) {
         Entry oldest = entries.get(0);

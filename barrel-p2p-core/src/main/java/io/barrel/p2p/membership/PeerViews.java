@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Both views, and every move between them. Only this class adds and removes peers, so it ensures that no peer is in
- * both views, that this node is in neither, and that the application is told of each change.
+ * both views, that this node is in neither, and that an event is published for each change.
  */
 final class PeerViews {
 
@@ -40,7 +40,7 @@ final class PeerViews {
 
     /** What happens to a peer that leaves the active view. */
     enum Afterwards {
-        /** It is well: it becomes passive. */
+        /** It is healthy: it becomes passive. */
         KEPT,
         /** It failed: it becomes passive, and is not tried for a while. */
         FAILED,
@@ -74,7 +74,7 @@ final class PeerViews {
     /**
      * Adds a peer to the active view, in place of another if it is full; or both agreed on a new edge and it stays.
      *
-     * @param newcomer whether it joins the overlay through this node; an evicted peer is then told to link to it
+     * @param newcomer whether it joins the overlay through this node; an evicted peer is then redirected to it
      * @return whether it was not there before
      */
     boolean takeIn(Peer peer, long edge, boolean newcomer, long now) {
@@ -167,7 +167,7 @@ final class PeerViews {
         }
     }
 
-    /** A peer left or was refused: what other nodes say of it is ignored for passive-max-age. */
+    /** A peer left or was refused: gossip about it is ignored for passive-max-age. */
     void gone(NodeId node, long now) {
         passive.remove(node);
         remembered.forget(node);
@@ -179,7 +179,7 @@ final class PeerViews {
         departed.forget(node);
     }
 
-    /** A message of the peer itself arrived over the overlay: it is neither dead nor in another part of the network. */
+    /** A message of the peer itself arrived over the overlay: it is neither dead nor behind a network partition. */
     void alive(NodeId node) {
         remembered.forget(node);
     }
@@ -217,7 +217,7 @@ final class PeerViews {
         }
     }
 
-    /** Empties both views and tells each active peer that this node leaves. */
+    /** Empties both views and notifies each active peer that this node leaves. */
     void leave() {
         List<Neighbor> peers = active.all();
         active.clear();

@@ -11,8 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Edges this node asks for and has no answer to: at most one for each peer, until an answer, a failure or its timer
- * ends it.
+ * The pending proposals of edges: at most one for each peer, until a reply, a failure or a timeout ends it.
  */
 final class Proposals {
 
@@ -22,7 +21,7 @@ final class Proposals {
 
     Proposals(HyParViewConfig config) {
         this.walkBound = config.activeSize();
-        // There are at most as many promotions as a view has places; the rest is for explicit joins.
+        // There are at most as many promotions as a view has slots; the rest is for explicit joins.
         this.bound = 2 * config.activeSize() + 8;
     }
 
@@ -32,13 +31,13 @@ final class Proposals {
         JOIN,
         /** The walk of a newcomer ended here: both sides must accept. */
         WALK,
-        /** The active view has too few peers: each side accepts only if it has room. */
+        /** The active view has too few peers: each side accepts only if it has a free slot. */
         PROMOTION,
-        /** The peer was lost and may be in another part of the network: both sides must accept. */
+        /** The peer was lost and may be behind a network partition: both sides must accept. */
         HEALING,
         /** An active peer is to be replaced by a passive one: both sides must accept. */
         ROTATION,
-        /** The peer may be nearer than one we have: each side gives up a farther one, or nothing happens. */
+        /** The peer may be nearer than one we have: each side evicts a farther one, or nothing happens. */
         APPROACH
     }
 
@@ -150,7 +149,7 @@ final class Proposals {
         return count(Proposal::sent);
     }
 
-    /** How many places of the active view the open proposals may take. */
+    /** How many slots of the active view the pending proposals reserve. */
     int promising() {
         return count(proposal -> proposal.sent() || proposal.cause == Cause.PROMOTION);
     }

@@ -12,9 +12,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers that were lost without saying that they leave, oldest first. They may be dead, or alive on the other side of a
- * split network. From time to time one of them is dialled, even long after both sides have removed each other from
- * their views.
+ * Peers that were lost without a graceful leave, oldest first. They may be dead, or alive behind a network partition.
+ * One of them is dialled periodically, even long after both sides have removed each other from their views.
  */
 final class Remembered {
 

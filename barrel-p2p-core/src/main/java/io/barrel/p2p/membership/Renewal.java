@@ -4,9 +4,9 @@ import io.barrel.p2p.membership.Proposals.Cause;
 import io.barrel.p2p.wire.Peer;
 
 /**
- * Repairs damage to the overlay that no single node can see. After a network was split, the views on each side contain
- * only nodes of that side. So nodes dial peers that they have lost, and replace an active peer from time to time.
- * {@link ContactSearch} tries contacts that this node never met.
+ * Heals the overlay after a network partition, which no single node can detect: the views on each side contain only
+ * nodes of that side. So nodes dial lost peers, and periodically rotate an active peer. {@link ContactSearch} tries
+ * unknown contacts.
  */
 final class Renewal {
 

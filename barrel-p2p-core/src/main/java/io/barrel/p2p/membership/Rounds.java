@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * When a node that takes part acts by itself: periodically, and when a wait has ended. Each period varies at random, so that nodes do
- * not act at the same time.
+ * Schedules the timers of HyParView: the periodic ones, and a check when a backoff ends. Periods are jittered, so that
+ * nodes do not act at the same time.
  */
 final class Rounds {
 

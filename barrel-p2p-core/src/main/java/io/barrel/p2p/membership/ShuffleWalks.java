@@ -19,10 +19,10 @@ import java.util.Set;
  */
 final class ShuffleWalks {
 
-    /** Own shuffles that may be answered; an answer takes a few round trips, a period is far longer. */
+    /** Max outstanding shuffles; a reply takes a few round trips, a period is far longer. */
     private static final int OUTSTANDING = 4;
 
-    /** The most peers taken from one sample, whatever the sender's shuffle length. */
+    /** Max peers taken from one sample, whatever the sender's shuffle length. */
     private static final int MAX_TAKEN = 64;
 
     private final Surroundings around;

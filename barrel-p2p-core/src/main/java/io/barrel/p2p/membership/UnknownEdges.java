@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Edges that a peer used although they do not exist, and when it was told so. It is told once for each edge and period:
- * again if the first message was lost, but not for every message it sends.
+ * Rate-limits the disconnects for edges that a peer uses although they do not exist: one for each edge and period, so
+ * again if the first was lost, but not for every message that the peer sends.
  */
 final class UnknownEdges {
 
@@ -22,7 +22,7 @@ final class UnknownEdges {
 
     private record Edge(NodeId peer, long number) {}
 
-    /** Whether to tell the peer now; if so, it counts as told. */
+    /** Whether to notify the peer now; if so, that is recorded. */
     boolean shouldTell(NodeId peer, long edge, long now) {
         Edge key = new Edge(peer, edge);
         Long last = told.get(key);

@@ -30,7 +30,7 @@ public record ViewState(List<Active> active, List<Passive> passive) {
      * A passive peer.
      *
      * @param peer the peer
-     * @param lastSeen when it was last heard of
+     * @param lastSeen when it was last seen or mentioned
      * @param failures failed attempts to link to it since it was last linked
      */
     public record Passive(Peer peer, long lastSeen, int failures) {}

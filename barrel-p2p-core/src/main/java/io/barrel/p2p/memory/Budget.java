@@ -2,7 +2,7 @@ package io.barrel.p2p.memory;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** How many bytes one kind of content may take, and how many it takes. What is taken must be given back. Any thread; never blocks. */
+/** A limit on the bytes of one kind of content. What is reserved must be released. Any thread; never blocks. */
 public final class Budget {
 
     /** One of several that share a budget may have this many times what it leaves to the others. */
@@ -13,7 +13,7 @@ public final class Budget {
     private final AtomicLong used = new AtomicLong();
 
     /**
-     * A budget of which nothing is taken.
+     * A budget of which nothing is reserved.
      *
      * @param most its size, in bytes
      * @param full says that it is exhausted, and what to do, as part of a sentence
@@ -23,12 +23,12 @@ public final class Budget {
         this.full = full;
     }
 
-    /** Takes a part, if so much is left. */
+    /** Reserves that many bytes, if they are available. */
     public boolean take(long bytes) {
         return take(bytes, 0);
     }
 
-    /** Takes a part, if so much is left and others can still take the given rest. */
+    /** Reserves that many bytes, if the given headroom remains available. */
     public boolean take(long bytes, long rest) {
         for (long before = used.get(); before + bytes <= most - rest; before = used.get()) {
             if (used.compareAndSet(before, before + bytes)) {
@@ -38,17 +38,17 @@ public final class Budget {
         return false;
     }
 
-    /** Takes a part of what cannot be refused, even if the budget is exhausted. */
+    /** Reserves bytes for what cannot be refused, even if the budget is exhausted. */
     public void add(long bytes) {
         used.addAndGet(bytes);
     }
 
-    /** Gives back what was taken. */
+    /** Releases reserved bytes. */
     public void giveBack(long bytes) {
         used.addAndGet(-bytes);
     }
 
-    /** Whether one of those that share the budget may have so much of it, so that it leaves something to the others. */
+    /** Whether one user of the budget may hold that many bytes and still leave a share to the others. */
     public boolean mayHold(long bytes) {
         return bytes <= TIMES_THE_REST * (most - used.get());
     }
@@ -58,7 +58,7 @@ public final class Budget {
         return most;
     }
 
-    /** How many bytes are taken. */
+    /** How many bytes are reserved. */
     public long used() {
         return used.get();
     }

@@ -9,20 +9,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue whose elements have owners, which take turns: however many elements one owner has, the first of another waits for one of them. Those of one
- * owner keep their order. Any thread.
+ * A queue that serves the owners of its elements round-robin: however many elements one owner has, the first of
+ * another waits for only one of them. FIFO for each owner. Any thread.
  */
 public final class FairQueue<T> {
 
     private final Function<T, Object> owner;
     private final Map<Object, Deque<T>> byOwner = new HashMap<>();
 
-    /** The elements of each owner that has some, in the order of their turns. */
+    /** The queues of the owners that have elements, in round-robin order. */
     private final Deque<Deque<T>> turns = new ArrayDeque<>();
 
     private volatile boolean empty = true;
 
-    /** An empty queue, with the function that tells the owner of an element. */
+    /** An empty queue, with the function that returns the owner of an element. */
     public FairQueue(Function<T, Object> owner) {
         this.owner = owner;
     }
@@ -42,7 +42,7 @@ public final class FairQueue<T> {
         empty = false;
     }
 
-    /** Removes the element whose turn it is; null if there is none. */
+    /** Removes the next element in round-robin order; null if there is none. */
     public synchronized @Nullable T poll() {
         Deque<T> own = turns.poll();
         if (own == null) {
@@ -57,7 +57,7 @@ public final class FairQueue<T> {
         return next;
     }
 
-    /** Removes an element that matches, out of turn; null if there is none. */
+    /** Removes an element that matches, out of order; null if there is none. */
     public synchronized @Nullable T poll(Predicate<T> wanted) {
         T found =
                 turns.stream().flatMap(Deque::stream).filter(wanted).findFirst().orElse(null);

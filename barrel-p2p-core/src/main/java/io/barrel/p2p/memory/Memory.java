@@ -84,7 +84,7 @@ public final class Memory {
         return sent;
     }
 
-    /** For changes that wait until this node carries them out. They count for {@link #sent}, too, and leave half of it to others. */
+    /** For changes that are not applied yet. They count for {@link #sent}, too, and leave half of it to others. */
     public Budget changes() {
         return changes;
     }

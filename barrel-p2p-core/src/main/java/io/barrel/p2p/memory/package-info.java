@@ -1,4 +1,4 @@
-/** How much of the JVM's memory may wait, be handled or be kept on a node, and in which order what waits has its turn. */
+/** Memory budgets for what is queued, handled or cached on a node, and fair queueing. */
 @NullMarked
 package io.barrel.p2p.memory;
 

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
-/** Checks of addresses. */
+/** Validates the address, context and timeout of a message. */
 public final class Addresses {
 
     private Addresses() {}

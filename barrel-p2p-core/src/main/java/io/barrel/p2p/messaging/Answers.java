@@ -9,21 +9,22 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answering side of conversations. It passes messages to handlers, a few more than they have finished, and none while
- * more replies wait than the other side accepts.
+ * The server side of conversations: passes inbound messages to handlers and queues their replies. It applies
+ * backpressure: only a bounded number of messages is in progress, and none is delivered while too many reply bytes are
+ * queued.
  */
 final class Answers {
 
-    /** Handlers get no more messages of a conversation while they have so many that are not finished. */
+    /** Handlers get no more messages of a conversation while this many are unfinished. */
     static final int AHEAD = 256;
 
-    /** Bytes of replies that may wait in a conversation before its handler gets no more work. */
+    /** Queued reply bytes of a conversation at which its handler gets no more messages. */
     static final long REPLIES = 4 << 20;
 
-    /** Replies up to this size are sent however much memory is taken: a failure would take as much. In bytes. */
+    /** Replies up to this many bytes are sent even if memory is exhausted: a failure would take as much. */
     private static final int SMALL = 1 << 10;
 
-    /** How much may be kept for a member that is dead: it may have stood still, and ask for its replies when it goes on. In bytes. */
+    /** Max bytes kept for a dead member: it may only have been paused, and want its replies when it resumes. */
     private static final long KEPT_FOR_THE_DEAD = 64 << 10;
 
     private static final String NO_MEMORY =
@@ -40,8 +41,8 @@ final class Answers {
     /**
      * Creates it without messages.
      *
-     * @param shortage takes the conversations with messages for which there is no memory now
-     * @param pump sends what waits in a conversation
+     * @param shortage tracks the conversations whose messages were dropped for lack of memory
+     * @param pump sends the queued frames of a conversation
      */
     Answers(ExchangeContext context, Shortage shortage, Consumer<Conversation> pump) {
         this.ports = context.ports();
@@ -51,8 +52,8 @@ final class Answers {
     }
 
     /**
-     * Takes the next message of a conversation. A reply to it waits until the pump sends it. If there is no memory for the
-     * message, the other side keeps it and sends it again later.
+     * Accepts the next message of a conversation. A reply to it is queued until the next flush. If there is no memory
+     * for the message, the peer keeps it and retransmits it later.
      */
     void take(Conversation conversation, MessageFrame frame) {
         Message message = new Message(
@@ -100,9 +101,9 @@ final class Answers {
     }
 
     /**
-     * Passes on the messages that were held back, as far as possible now. If no handler exists for the address, a failure
-     * is sent like any reply: if the other side does not accept replies, its messages wait as well, so that failures do not
-     * pile up here.
+     * Delivers the messages that were held back, as far as possible now. If the address has no handler, the failure is
+     * queued like any reply: if the peer does not accept replies, its messages wait too, so failures do not pile up
+     * here.
      *
      * @return whether there is a failure to send
      */
@@ -127,7 +128,7 @@ final class Answers {
         return said;
     }
 
-    /** Answers a message that no handler will get. */
+    /** Fails a message that no handler will get. */
     private void fail(Conversation conversation, Delivery delivery, MessagingFailure failure, String detail) {
         delivery.giveUp();
         conversation.open.remove(delivery.number());
@@ -136,7 +137,7 @@ final class Answers {
         say(conversation, Kind.FAILURE, delivery.number(), MessageFrame.NO_PAYLOAD, failure, detail, "");
     }
 
-    /** Passes on messages that handlers wait for, if all messages to be handled before them wait themselves. */
+    /** Delivers nested calls out of order, if the handlers of all earlier messages are awaiting replies. */
     void deliverBeside(Conversation conversation) {
         if (conversation.out.waitingBytes() >= REPLIES) {
             return;
@@ -193,8 +194,8 @@ final class Answers {
     }
 
     /**
-     * The caller does not wait for a reply, and perhaps none will come. A failure takes its place, so that the conversation
-     * can end; false if there was a reply.
+     * The caller has cancelled, and a reply may never come. Sends a failure instead, so that the conversation can
+     * become idle; false if there was a reply already.
      */
     private boolean answerNobody(Delivery delivery) {
         Conversation conversation = delivery.in();
@@ -265,7 +266,7 @@ final class Answers {
         }
     }
 
-    /** The caller of a request does not wait any more. */
+    /** The caller has cancelled a request. */
     void cancel(Conversation conversation, long request) {
         Delivery delivery = conversation.open.get(request);
         if (delivery != null) {
@@ -277,7 +278,7 @@ final class Answers {
         }
     }
 
-    /** The other node has forgotten a conversation. Messages that no handler has begun are not handled any more. */
+    /** Closes a conversation that the peer has dropped. Messages that no handler has begun are not handled. */
     void end(Conversation conversation) {
         conversation.in.cancel();
         conversation.held.forEach(this::release);
@@ -289,15 +290,15 @@ final class Answers {
         conversation.out.clear(call -> {});
     }
 
-    /** Ends all conversations that the other node began. */
+    /** Closes all conversations that the peer began. */
     void endAll(Correspondent correspondent) {
         correspondent.answering.values().forEach(this::end);
         correspondent.answering.clear();
     }
 
     /**
-     * Forgets the replies to a node that cannot be reached: after a while, if it does not wait for them any more or memory is short; at once, if
-     * it is dead or has left and they take much. Its messages are still handled.
+     * Discards the replies to an unreachable node: after a grace period, if its calls have timed out or memory is
+     * short; at once, if it is dead or has left and they are large. Its messages are still handled.
      */
     void forget(Correspondent correspondent, long now) {
         boolean gone = correspondent.isGone(now);
@@ -315,7 +316,7 @@ final class Answers {
         }
     }
 
-    /** This node stops, and is not told when handlers have finished. */
+    /** This node stops, and will get no more results from handlers. */
     void stop(Correspondent correspondent) {
         endAll(correspondent);
         correspondent.giveBack(correspondent.memory());
@@ -325,7 +326,7 @@ final class Answers {
         return ports.memory().received();
     }
 
-    /** A message need not be kept any more. */
+    /** Releases the memory of a message. */
     private void release(Delivery delivery) {
         if (delivery.release()) {
             delivery.in().with.giveBack(delivery.memory());

@@ -8,8 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of this node to another, with or without a reply. Compared by identity; confined to the exchange it is
- * submitted to.
+ * An outbound message or request. Compared by identity; confined to the exchange it is submitted to.
  */
 public class Call {
 
@@ -27,13 +26,13 @@ public class Call {
     private int depth;
     private boolean done;
 
-    /** The conversation it belongs to, once it is under way; its number is 0 until it was sent. */
+    /** Its conversation, once it is submitted; its number is 0 until it is sent. */
     @Nullable
     Conversation conversation;
 
     long number;
 
-    /** What is sent of it, from when it is under way. */
+    /** Its entry in the send window, once it is submitted. */
     @Nullable
     Item item;
 
@@ -90,9 +89,9 @@ public class Call {
     /**
      * Messages without a reply, which arrive or fail together.
      *
-     * @param run must not be changed any more
-     * @param pooled the buffer whose content is the run, which this call releases; null if it is on the heap
-     * @param messages how many it has; the run is the payload itself if there is only one
+     * @param run the encoded batch; must not be changed any more
+     * @param pooled the buffer that holds the batch, which this call releases; null if it is on the heap
+     * @param messages the number of messages; if it is 1, the batch is the payload itself
      * @param timeoutMillis how long to wait for their arrival
      */
     public Call(
@@ -139,7 +138,7 @@ public class Call {
         }
     }
 
-    /** Gives the payload away, so that it is not kept in memory as long as the call. */
+    /** Transfers ownership of the payload, so that the call does not keep it in memory. */
     ByteBuffer takePayload() {
         ByteBuffer taken = payload;
         payload = null;
@@ -154,7 +153,7 @@ public class Call {
         return taken;
     }
 
-    /** Gives the buffer away whose content is the payload; null if that is on the heap. */
+    /** Transfers ownership of the pooled buffer that holds the payload; null if that is on the heap. */
     @Nullable
     PooledBuffer takePooled() {
         PooledBuffer taken = pooled;
@@ -171,12 +170,12 @@ public class Call {
         return within;
     }
 
-    /** Forgets {@link #within}, so that it is not kept in memory until the other node has finished with this message. */
+    /** Clears {@link #within}, so that it is not kept in memory until the peer has finished this message. */
     public void leave() {
         within = null;
     }
 
-    /** Notes that the handler of a message of this exchange sends it. */
+    /** Marks this as a nested call: the handler of an inbound message of this exchange sends it. */
     void nest(Delivery sender) {
         origin = sender.in();
         // Nothing waits for the handler of a message without a reply.

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calling side of conversations. It puts the messages of this node in line, and ends their calls with what the other side
- * answers, or with a failure if they are lost.
+ * The client side of conversations: queues outbound messages, and completes their calls with the peer's reply, or
+ * fails them if they are lost.
  */
 final class CallingSide {
 
@@ -32,7 +32,7 @@ final class CallingSide {
         return calls.pending();
     }
 
-    /** How much of the fullest queue to an address of a node is taken, from 0 to 1. */
+    /** The utilization of the fullest queue to an address of a node, from 0 to 1. */
     double fullness(Correspondent correspondent) {
         return correspondent.calling.values().stream()
                 .mapToDouble(conversation -> conversation.fullness(config))
@@ -41,7 +41,7 @@ final class CallingSide {
     }
 
     /**
-     * Begins a call, or fails it if too much waits already.
+     * Enqueues a call, or fails it if the queue is full.
      *
      * @param within the message of this exchange whose handler makes the call; null if there is none
      */
@@ -53,7 +53,7 @@ final class CallingSide {
         Item item = new Item(kind, 0, call, call.takePayload(), null, "", "");
         String full = conversation.full(item, config, ports.memory());
         if (isRun && (full != null || !ports.takesRuns(correspondent.node))) {
-            // There may be room for some of them.
+            // Some of its messages may still fit.
             calls.divide(call, item.takePayload());
             return;
         }
@@ -78,7 +78,7 @@ final class CallingSide {
         }
     }
 
-    /** Takes a frame of a node that answers messages of this one. */
+    /** Handles a frame from the server side of a conversation. */
     void take(Correspondent correspondent, MessageFrame frame, long now) {
         Conversation conversation = correspondent.calling.get(frame.address());
         if (conversation == null || conversation.epoch != frame.epoch()) {
@@ -116,7 +116,7 @@ final class CallingSide {
         sender.send(conversation);
     }
 
-    /** The other node has received a message. If no reply is wanted, the call is complete. */
+    /** The peer has acknowledged a message. If no reply is wanted, the call is complete. */
     private void arrived(Item item) {
         Call call = item.call;
         if (call != null && !call.wantsReply()) {
@@ -124,12 +124,12 @@ final class CallingSide {
         }
     }
 
-    /** The caller does not wait any more. */
+    /** Cancels a call. */
     void cancel(Call call) {
         calls.cancel(call);
     }
 
-    /** Fails the calls whose time is up. */
+    /** Fails the calls that have timed out. */
     void advance(long now) {
         calls.advance(now);
     }
@@ -146,7 +146,7 @@ final class CallingSide {
         }
     }
 
-    /** Fails what was sent to a node and what waits for it. */
+    /** Fails all calls to a node, whether sent or queued. */
     void failAll(Correspondent correspondent, MessagingFailure failure, String detail) {
         for (Conversation conversation : correspondent.calling.values()) {
             beginAgain(conversation, failure, detail);
@@ -154,7 +154,7 @@ final class CallingSide {
         }
     }
 
-    /** The other node is another process now, perhaps of a release that knows no runs. */
+    /** The peer has restarted, perhaps with a release that does not support batches. */
     void restarted(Correspondent correspondent) {
         String detail = "that node restarted meanwhile";
         for (Conversation conversation : correspondent.calling.values()) {
@@ -165,7 +165,7 @@ final class CallingSide {
         }
     }
 
-    /** Fails what was sent, because it is lost or useless, and starts the conversation again with what still waits. */
+    /** Fails the sent calls, which are lost or useless, and starts a new epoch with the queued ones. */
     void beginAgain(Conversation conversation, MessagingFailure failure, String detail) {
         List<Call> lost = conversation.out.unheardCalls();
         lost.addAll(conversation.asked.values());

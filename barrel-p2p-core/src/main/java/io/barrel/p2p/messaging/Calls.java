@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * The calls of this node that are under way. Each ends once: with its reply, a failure, its deadline, or because its caller
- * stopped waiting.
+ * The outbound calls in progress. Each ends exactly once: with its reply, a failure, a timeout or a cancellation.
  */
 final class Calls {
 
@@ -17,7 +16,7 @@ final class Calls {
     /**
      * Creates it without calls.
      *
-     * @param abandoned called with a call that was under way when its time was up or its caller stopped waiting
+     * @param abandoned called with a call that timed out or was cancelled
      */
     Calls(ExchangeContext context, Consumer<Call> abandoned) {
         this.context = context;
@@ -41,7 +40,7 @@ final class Calls {
         }
     }
 
-    /** Ends a run that cannot begin; its messages begin one by one. */
+    /** Ends a batch that cannot be sent as a whole; its messages are submitted one by one. */
     void divide(Call run, ByteBuffer payload) {
         if (run.end()) {
             context.emit(new ExchangeOutput.Divide(run, payload));
@@ -66,7 +65,7 @@ final class Calls {
         }
     }
 
-    /** The caller does not wait any more. */
+    /** Cancels a call. */
     void cancel(Call call) {
         if (call.end()) {
             deadlines.remove(call);
@@ -75,7 +74,7 @@ final class Calls {
         }
     }
 
-    /** Fails the calls whose time is up. */
+    /** Fails the calls that have timed out. */
     void advance(long now) {
         deadlines.advance(now, this::late);
         if (!deadlines.isEmpty()) {
@@ -91,7 +90,7 @@ final class Calls {
         }
     }
 
-    /** A hint for the case that both nodes may wait for each other, which neither of them can know. */
+    /** A hint at a possible distributed deadlock, which neither of the two nodes can detect. */
     private static String circle(Call call) {
         Delivery within = call.within();
         return within != null

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of one node to one address of another, and the replies: in order, and each once, over any number of links. */
+/** An ordered channel from one node to one address of another: each message and reply once, across reconnects. */
 final class Conversation {
 
     /** For how long more large messages are expected after one, in milliseconds. */
@@ -22,28 +22,28 @@ final class Conversation {
     final boolean caller;
     final Outgoing out = new Outgoing();
 
-    /** Requests that were sent and are not answered, by their numbers. */
+    /** Sent requests that await a reply, by sequence number. */
     final Map<Long, Call> asked = new LinkedHashMap<>();
 
-    /** Requests of the other side that are not answered, by their numbers. */
+    /** Received requests that await a reply, by sequence number. */
     final Map<Long, Delivery> open = new HashMap<>();
 
-    /** Messages of the other side that were not passed to a handler yet. */
+    /** Messages of the peer that were not passed to a handler yet. */
     final Deque<Delivery> held = new ArrayDeque<>();
 
-    /** Which of the messages handlers have now. */
+    /** Which messages are being handled, and which may begin. */
     final Turn turn = new Turn();
 
-    /** The messages that handlers of other nodes wait for. */
+    /** Nested calls: the messages that handlers on other nodes wait for. */
     final Nested nested = new Nested(turn);
 
-    /** Takes the replies that the other node has received. One object, because it is needed for each frame. */
+    /** Called with each reply that the peer acknowledges. A field, because it is needed for every frame. */
     final Consumer<Item> heard = this::hear;
 
     /** How many messages handlers have and have not finished. */
     int ahead;
 
-    /** Whether the other node has begun it again or is gone, so that replies are of no use. */
+    /** Whether the peer has reset it or is gone, so that replies are useless. */
     boolean ended;
 
     /** Until when the other node may wait for a reply. */
@@ -85,7 +85,7 @@ final class Conversation {
         return lane;
     }
 
-    /** Chooses the lane for the next message. It only changes while the other side has all earlier ones, so that they keep their order. */
+    /** Chooses the lane for the next message. To keep the order, it changes only while nothing is unacknowledged. */
     void chooseLane(int lanes, long now) {
         if (out.nextBytes() > Outgoing.FULL) {
             largeUntil = now + LARGE_MILLIS;
@@ -100,7 +100,7 @@ final class Conversation {
         in.answered(reply.request);
     }
 
-    /** Whether a message waits to be sent, or one of the other side to be handled. */
+    /** Whether a message waits to be sent, or one of the peer to be handled. */
     boolean hasWaiting() {
         return out.isRepeating() || out.waiting() > 0 || !held.isEmpty() || !nested.isEmpty();
     }
@@ -109,14 +109,14 @@ final class Conversation {
         return out.waiting() + out.unheardCasts() + asked.size();
     }
 
-    /** How much of the queue is taken, from 0 to 1. */
+    /** The utilization of the queue, from 0 to 1. */
     double fullness(MessagingConfig config) {
         double bytes = (double) out.waitingBytes() / config.queueBytes();
         // Requests may wait beyond that.
         return Math.max((double) messages() / config.queueLength(), Math.min(1, bytes));
     }
 
-    /** Which limit keeps another message of this node from waiting, as part of a sentence; null if none does. */
+    /** The limit that another outbound message would exceed, as part of a sentence; null if there is none. */
     @Nullable
     String full(Item next, MessagingConfig config, Memory memory) {
         int messages = messages();
@@ -124,7 +124,7 @@ final class Conversation {
             return messages + " messages wait already, and messaging.queue-length allows no more";
         }
         long sum = out.waitingBytes() + next.bytes();
-        // The caller of a request may wait for its reply before it sends more, so it is served in turn.
+        // The caller of a request may wait for its reply before it sends more, so requests are exempt.
         if (next.kind.isCast() && sum > config.queueBytes()) {
             return out.waitingBytes() + " bytes wait already, and messaging.queue-bytes allows " + config.queueBytes();
         }
@@ -138,7 +138,7 @@ final class Conversation {
                         + " a larger heap or memory.heap-percent allows more";
     }
 
-    /** Whether nothing is under way. */
+    /** Whether nothing is queued, in flight or being handled. */
     boolean isIdle() {
         return out.isIdle() && asked.isEmpty() && open.isEmpty() && in.isIdle();
     }

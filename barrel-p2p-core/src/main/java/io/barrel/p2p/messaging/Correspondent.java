@@ -8,16 +8,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Another node with which this one has conversations. */
+/** The messaging state for one peer: its conversations, its link state and the memory it uses. */
 final class Correspondent {
 
-    /** Addresses of this node that the other may send messages to at the same time. */
+    /** Max addresses of this node that the peer may send messages to at the same time. */
     static final int MAX_ANSWERING = 4_096;
 
     /** How long all replies are kept for a node that cannot be reached, in milliseconds: it may reach this one. */
     static final long GONE = 5_000;
 
-    /** How long a conversation is remembered after its last message: no message is repeated later than that. */
+    /** How long an idle conversation is kept, in milliseconds: no message is retransmitted later than that. */
     private static final long REMEMBERED = 15 * 60_000;
 
     final NodeId node;
@@ -28,14 +28,14 @@ final class Correspondent {
     /** Conversations in which the other sends messages to addresses of this node. */
     final Map<String, Conversation> answering = new LinkedHashMap<>();
 
-    /** Those of both kinds that wait for room on the link. */
+    /** The conversations of both kinds that wait for a lane to become writable. */
     final LaneQueues queues = new LaneQueues();
 
     long incarnation;
     boolean linked;
     boolean connecting;
 
-    /** Takes the replies that it has received, or that are not kept for it any more. */
+    /** Releases the memory of replies that were acknowledged or discarded. */
     final Consumer<Item> heard = reply -> giveBack(reply.memory());
 
     private final Budget budget;
@@ -54,25 +54,25 @@ final class Correspondent {
         return memory;
     }
 
-    /** Whether there is so much memory for messages of it. A part is left for replies, which end others. */
+    /** Whether that much memory can be reserved for its messages. Headroom is left for replies, which free others. */
     boolean mayTake(long size) {
         return budget.mayHold(memory + size) && budget.used() + size <= budget.most() - budget.most() / 4;
     }
 
-    /** Takes memory for a message of it, if there is enough. */
+    /** Reserves memory for an inbound message, if there is enough. */
     boolean take(long size) {
         boolean taken = mayTake(size) && budget.take(size, budget.most() / 4);
         memory += taken ? size : 0;
         return taken;
     }
 
-    /** Takes memory for a reply to it. */
+    /** Reserves memory for a reply. */
     void keep(Item reply) {
         memory += reply.memory();
         budget.add(reply.memory());
     }
 
-    /** Gives back memory that was taken. After a stop nothing is left to be given back. */
+    /** Releases reserved memory. After a stop nothing is left to release. */
     void giveBack(long size) {
         long taken = Math.min(size, memory);
         memory -= taken;
@@ -96,7 +96,7 @@ final class Correspondent {
         return conversations().anyMatch(conversation -> conversation.out.awaitsReceipt());
     }
 
-    /** Whether there is room for another conversation that the other node begins. */
+    /** Whether the peer may begin another conversation. */
     boolean hasRoom() {
         return answering.size() < MAX_ANSWERING;
     }
@@ -124,7 +124,7 @@ final class Correspondent {
         return goneSince != 0 && now - goneSince >= GONE;
     }
 
-    /** Whether it could not be reached for so long that it will not ask for replies any more. */
+    /** Whether it has been unreachable for so long that it will not retransmit any request. */
     boolean isLost(long now) {
         return goneSince != 0 && now - goneSince > REMEMBERED;
     }
@@ -135,7 +135,7 @@ final class Correspondent {
                 conversation -> conversation.isIdle() && now - conversation.lastUsed > REMEMBERED;
         calling.values().removeIf(over);
         answering.values().removeIf(over);
-        // A handler may still be at work for it. Its memory must be given back if this node stops before.
+        // A handler may still be running for it. Its memory must be released if this node stops first.
         return !linked && memory == 0 && calling.isEmpty() && answering.isEmpty();
     }
 }

@@ -64,7 +64,7 @@ final class Deadlines {
         size--;
     }
 
-    /** Removes the calls whose time is up and passes them on. */
+    /** Removes the calls that have timed out and passes them to the consumer. */
     void advance(long now, Consumer<Call> late) {
         long until = now / TICK;
         // One round at most, however long ago the last call was.

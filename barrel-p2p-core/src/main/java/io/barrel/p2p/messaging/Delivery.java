@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A message of another node for a handler of this one, or a {@link Run} of them. Compared by identity. */
+/** An inbound message for a handler, or a {@link Run} of them. Compared by identity. */
 public final class Delivery {
 
     private static final int FEW = 512;
@@ -17,16 +17,16 @@ public final class Delivery {
     private final int messages;
     private final int bytes;
 
-    /** The run that it is a part of; null if it came alone. */
+    /** The batch that it belongs to; null if it came alone. */
     private final @Nullable Delivery run;
 
-    /** What was not taken of a run; null for a single message. */
+    /** The unread rest of a batch; null for a single message. */
     private @Nullable ByteBuffer rest;
 
-    /** The part of a run that a handler has now; null unless the handler needed it. */
+    /** The message of a batch that is being handled; null unless the handler needed it. */
     private volatile @Nullable Delivery current;
 
-    /** How many messages of a run were taken. */
+    /** How many messages of a batch were dispatched. */
     private int passed;
 
     /** How many of them are not finished, if they are handled in any order. On the loop. */
@@ -48,9 +48,9 @@ public final class Delivery {
     private volatile boolean cancelled;
 
     /**
-     * A message that came.
+     * A received message.
      *
-     * @param messages how many it has if it is a run, else 1
+     * @param messages the number of messages if it is a batch, else 1
      */
     Delivery(Conversation conversation, long number, Message message, int messages, int depth) {
         this.conversation = conversation;
@@ -83,12 +83,12 @@ public final class Delivery {
         return messages - passed;
     }
 
-    /** Whether the next message of a run may be handled now. If not, {@link #begin} says when the run goes on. */
+    /** Whether the next message of a batch may be handled now. If not, {@link #begin} says when to resume. */
     public boolean goesOn() {
         return conversation.turn.goesOn(this);
     }
 
-    /** Others have their turn before the next message of a run. It goes on when it {@linkplain #begin begins} again. */
+    /** Yields to others before the next message of a batch, which resumes at the next {@link #begin}. */
     public void pause() {
         conversation.turn.pause(this);
     }
@@ -97,7 +97,7 @@ public final class Delivery {
         current = null;
     }
 
-    /** Takes the next message of a run, for a handler that gets them in order; null if there is none. */
+    /** Takes the next message of a batch, for an ordered handler; null if there is none. */
     public @Nullable Message next() {
         passed++;
         ByteBuffer payload = rest == null ? null : Run.next(rest);
@@ -109,8 +109,8 @@ public final class Delivery {
     }
 
     /**
-     * What the handler sends its own messages for: this one, or the part of a run that it has now. Most handlers send none, so a part is only made
-     * here. On the thread of the handler.
+     * The parent of the calls that the handler makes: this delivery, or the current message of a batch. Most handlers
+     * make none, so that one is created lazily. On the thread of the handler.
      */
     public Delivery handled() {
         if (messages == 1) {
@@ -124,7 +124,7 @@ public final class Delivery {
         return part;
     }
 
-    /** Takes all messages of a run, for a handler that gets them in any order. On the loop. */
+    /** Splits a batch into its messages, for an unordered handler. On the loop. */
     public List<Delivery> apart() {
         List<Delivery> parts = new ArrayList<>();
         for (Message next = next(); next != null; next = next()) {
@@ -134,7 +134,7 @@ public final class Delivery {
         return parts;
     }
 
-    /** What is finished when this is: the run if it was the last of one that was taken apart, null if others are left. On the loop. */
+    /** Returns what finishes with this one: itself, its batch if it was the last, else null. On the loop. */
     @Nullable
     Delivery finished() {
         return run == null ? this : --run.unfinished == 0 ? run : null;
@@ -146,19 +146,19 @@ public final class Delivery {
         return (messages > 1 ? payload : Memory.size(payload)) + (long) messages * Memory.OBJECTS;
     }
 
-    /** Its memory was taken. */
+    /** Its memory was reserved. */
     void hold() {
         holding = true;
     }
 
-    /** Its memory is to be given back; false if it has none. */
+    /** Marks its memory as released; false if none was reserved. */
     boolean release() {
         boolean held = holding;
         holding = false;
         return held;
     }
 
-    /** No handler will read its content any more. A small one is not worth another object. */
+    /** Drops the payload, which no handler will read any more. A small one is not worth another object. */
     void empty() {
         if (bytes > FEW) {
             message = withPayload(MessageFrame.NO_PAYLOAD);
@@ -192,7 +192,7 @@ public final class Delivery {
         NOT_YET
     }
 
-    /** Its turn has come. Any thread, for the messages of a conversation one after the other. */
+    /** Tries to begin handling it. Any thread, for the messages of a conversation one after the other. */
     public Beginning begin() {
         return conversation.turn.begin(this);
     }
@@ -215,7 +215,7 @@ public final class Delivery {
         begun = now;
     }
 
-    /** What is handled one after the other: the messages with an equal queue. */
+    /** Messages with an equal key are handled one after the other. */
     public Object queue() {
         return ordered ? conversation : this;
     }
@@ -225,7 +225,7 @@ public final class Delivery {
         return conversation;
     }
 
-    /** Its handler takes it at any time. Called before it is queued. */
+    /** Its handler is unordered. Called before it is queued. */
     public void leaveOrder() {
         ordered = false;
     }

@@ -10,8 +10,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The conversations of one node with others (docs/protocol.md, Messages). Messages are numbered, kept until the other side
- * has them, and sent again over the next link, so that each is handled once and in order even if links are lost.
+ * The messaging state machine of one node (docs/protocol.md, Messages). Messages are numbered, kept until they are
+ * acknowledged, and retransmitted over the next link, so that each is handled once and in order even if links are
+ * lost.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not
  * call {@link #handle}.
@@ -19,14 +20,13 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
 
     /**
-     * The capability that a node names in its sessions if it knows runs of messages, and sends messages again when it
-     * is asked to.
+     * The capability that a node lists in its sessions if it supports batches and retransmits on request.
      */
     public static final String CAPABILITY = "messages-2";
 
     private static final long SWEEP_PERIOD = 60_000;
 
-    /** How often it looks at replies to nodes that cannot be reached, in milliseconds. */
+    /** How often replies to unreachable nodes are checked, in milliseconds. */
     private static final long GONE_PERIOD = 1_000;
 
     private final ExchangePorts ports;
@@ -64,7 +64,7 @@ public final class Exchange {
         return callingSide.pending();
     }
 
-    /** How much of the fullest queue of messages to one address of one node is taken, from 0 to 1. */
+    /** The utilization of the fullest queue to one address of one node, from 0 to 1. */
     public double fullness() {
         return correspondents.values().stream()
                 .mapToDouble(callingSide::fullness)
@@ -72,13 +72,13 @@ public final class Exchange {
                 .orElse(0);
     }
 
-    /** Whether no conversation with a node is under way. */
+    /** Whether all conversations with a node are idle. */
     public boolean isIdle(NodeId peer) {
         Correspondent correspondent = correspondents.get(peer);
         return correspondent == null || (correspondent.isIdle() && !shortage.concerns(peer));
     }
 
-    /** Whether a message was sent to a node that, as far as this node knows, has not received it. */
+    /** Whether a message to a node is unacknowledged. */
     public boolean awaitsReceipt(NodeId peer) {
         Correspondent correspondent = correspondents.get(peer);
         return correspondent != null && correspondent.awaitsReceipt();
@@ -133,7 +133,7 @@ public final class Exchange {
         return known;
     }
 
-    /** A message that came to this exchange; null for one that came to another node in the same process. */
+    /** The delivery if it belongs to this exchange; null if it belongs to another node in the same process. */
     private @Nullable Delivery own(@Nullable Delivery delivery) {
         if (delivery == null) {
             return null;
@@ -175,7 +175,7 @@ public final class Exchange {
         }
     }
 
-    /** A frame of a node that sends messages to an address of this one. */
+    /** Handles a frame from the client side of a conversation. */
     private void onCall(Correspondent correspondent, MessageFrame frame) {
         Conversation held = correspondent.answering.get(frame.address());
         int age = held == null ? 1 : Integer.compareUnsigned(frame.epoch(), held.epoch);
@@ -206,7 +206,7 @@ public final class Exchange {
     private @Nullable Conversation begin(Correspondent correspondent, MessageFrame frame) {
         int lane = Conversation.lane(frame.address(), ports.lanes());
         if (stopped) {
-            // This exchange would not learn of the end of its handler, and the memory would stay taken after a restart.
+            // This exchange would not learn when its handler ends, and the memory would stay reserved after a restart.
             speech.refuse(correspondent.node, lane, frame, MessagingFailure.UNREACHABLE, "that node stops");
             return null;
         }
@@ -269,7 +269,7 @@ public final class Exchange {
     private void onLinked(Correspondent correspondent, long incarnation) {
         shortage.linked();
         if (correspondent.linked && correspondent.incarnation == incarnation) {
-            // Another part of the node asked for a link, too. Nothing was lost, so nothing is sent again.
+            // Another protocol requested a link, too. Nothing was lost, so nothing is retransmitted.
             return;
         }
         boolean another = correspondent.incarnation != 0 && correspondent.incarnation != incarnation;
@@ -288,7 +288,7 @@ public final class Exchange {
         sayAgain(correspondent);
     }
 
-    /** Over a new link: sends again what the other side may not have received, and what this side has received. */
+    /** Over a new link: retransmits the unacknowledged messages, and acknowledges the received ones again. */
     private void sayAgain(Correspondent correspondent) {
         for (Conversation conversation : correspondent.conversations().toList()) {
             if (conversation.in.received() > 0) {
@@ -321,7 +321,7 @@ public final class Exchange {
         endGone();
     }
 
-    /** Forgets replies to nodes that cannot be reached, and looks again later at those that it keeps. */
+    /** Discards replies to unreachable nodes, and schedules another check for those that are kept. */
     private void endGone() {
         for (Correspondent correspondent : correspondents.values()) {
             if (correspondent.isMissed()) {

@@ -35,10 +35,10 @@ public sealed interface ExchangeInput extends ProtocolInput {
      */
     record ConnectFailed(NodeId peer, MessagingFailure failure, String detail) implements ExchangeInput {}
 
-    /** A frame came. */
+    /** A frame was received. */
     record Received(NodeId from, MessageFrame frame) implements ExchangeInput {}
 
-    /** A lane to a node has room again. */
+    /** A lane to a node is writable again. */
     record Drained(NodeId peer, int lane) implements ExchangeInput {}
 
     /**
@@ -80,6 +80,6 @@ public sealed interface ExchangeInput extends ProtocolInput {
     /** A timer fired. */
     record TimerFired(ExchangeTimer timer) implements ExchangeInput {}
 
-    /** The node stops: fails everything that is under way. */
+    /** The node stops: fails all pending calls. */
     record Stop() implements ExchangeInput {}
 }

@@ -3,13 +3,13 @@ package io.barrel.p2p.messaging;
 import io.barrel.p2p.memory.Memory;
 import io.barrel.p2p.wire.NodeId;
 
-/** What an {@link Exchange} needs to know. Answers without blocking. */
+/** The queries that an {@link Exchange} makes of its node. None blocks. */
 public interface ExchangePorts {
 
     /** How many lanes a link has. */
     int lanes();
 
-    /** Whether a lane of the link to a node can take more. */
+    /** Whether a lane of the link to a node is writable. */
     boolean hasRoom(NodeId peer, int lane);
 
     /** Whether a node is linked and has {@link Exchange#CAPABILITY}. */

@@ -4,11 +4,11 @@ import io.barrel.p2p.machine.ProtocolTimer;
 
 /** Timers of an {@link Exchange}. */
 public enum ExchangeTimer implements ProtocolTimer {
-    /** Time to look for calls whose time is up. */
+    /** Time to fail the calls that have timed out. */
     DEADLINES,
     /** Time to acknowledge what was received, if no other frame has done so. */
     ACKNOWLEDGE,
-    /** The same, at the end of the current turn of the loop, for frames that the other side waits for. */
+    /** The same, at the end of the current loop iteration, for frames whose acknowledgement the peer waits for. */
     ACKNOWLEDGE_NOW,
     /** Time to see whether there is memory for messages that were dropped. */
     MEMORY,

@@ -7,10 +7,10 @@ import java.util.Iterator;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The receiving side of a conversation: which messages have arrived, and which are finished. */
+/** The receive window of a conversation: which messages have arrived, are consumed, and are acknowledged. */
 final class Incoming {
 
-    /** So many finished bytes that were not acknowledged are acknowledged at once: the other side may be waiting for it. */
+    /** This many consumed but unacknowledged bytes are acknowledged at once: the peer may be waiting for it. */
     private static final long TELL_AT = Outgoing.WINDOW / 4;
 
     /** How many finished messages may stay among the others before they are removed. */
@@ -19,20 +19,20 @@ final class Incoming {
     private final Deque<Delivery> undone = new ArrayDeque<>();
 
     /**
-     * Messages without a reply that were refused, and whose failures the other side does not have. Until then they and all later ones do not count
-     * as received, or it would take them for delivered.
+     * Rejected one-way messages whose failures the peer has not acknowledged. Until it has, they and all later ones do
+     * not count as received, or it would consider them delivered.
      */
     private final Deque<Long> refused = new ArrayDeque<>();
 
     /** How many of them are finished, but come after others that are not. */
     private int outOfTurn;
 
-    /** Whether messages were dropped for want of memory. The other side is asked to send them again. */
+    /** Whether messages were dropped for lack of memory. Their retransmission is requested. */
     private boolean dropped;
 
     /**
-     * Whether messages were ever dropped. One that was sent after them may still come over a superseded link when they have come again
-     * over the new one.
+     * Whether messages were ever dropped. One that was sent after them may still arrive over a superseded link after
+     * they were retransmitted over the new one.
      */
     private boolean incomplete;
 
@@ -60,7 +60,7 @@ final class Incoming {
             throw new MalformedInputException("message " + number + " came after " + received);
         }
         if (number <= received) {
-            // It was sent again, because an acknowledgement was lost.
+            // It was retransmitted, because an acknowledgement was lost.
             toldReceived = 0;
             return false;
         }
@@ -76,7 +76,7 @@ final class Incoming {
         incomplete = true;
     }
 
-    /** Whether the next message may be dropped. Else it must be refused if there is no memory for it. */
+    /** Whether the next message may be dropped. Otherwise it must be rejected if there is no memory for it. */
     boolean mayDrop() {
         return received >= urgent;
     }
@@ -84,7 +84,7 @@ final class Incoming {
     /**
      * Notes that a handler waits for a message that {@linkplain #isNext is not the next one}.
      *
-     * @return whether the other side must be asked now to send messages again
+     * @return whether a retransmission must be requested now
      */
     boolean hurry(long number) {
         if (!dropped || number <= received) {
@@ -95,7 +95,7 @@ final class Incoming {
         return first;
     }
 
-    /** Whether the other side must send messages again. */
+    /** Whether the peer must retransmit messages. */
     boolean hasDropped() {
         return dropped;
     }
@@ -144,7 +144,7 @@ final class Incoming {
         }
     }
 
-    /** The message with that number, if it arrived, is not finished and no run; else null. */
+    /** The message with that number, if it has arrived, is not consumed and is not a batch; else null. */
     @Nullable
     Delivery undone(long number) {
         for (Iterator<Delivery> latest = undone.descendingIterator(); number > 0 && latest.hasNext(); ) {
@@ -156,19 +156,19 @@ final class Incoming {
         return null;
     }
 
-    /** The latest message, which wants no reply, was refused. */
+    /** The latest message, which wants no reply, was rejected. */
     void refuse() {
         refused.add(received);
     }
 
-    /** The other side has the reply to a message, or its failure. */
+    /** The peer has acknowledged the reply to a message, or its failure. */
     void answered(long number) {
         if (!refused.isEmpty() && refused.element() == number) {
             refused.remove();
         }
     }
 
-    /** The other side will get no replies and failures but those to these messages. */
+    /** The peer will get no replies and failures but those to these messages. */
     void keepRefused(Set<Long> numbers) {
         refused.retainAll(numbers);
     }

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A message or reply of {@link Outgoing}, from when it waits until the other side has finished it. */
+/** A message or reply in an {@link Outgoing}, from when it is queued until the peer has consumed it. */
 final class Item {
     final Kind kind;
     final long request;
@@ -50,7 +50,7 @@ final class Item {
         this.bytes = pieces == null ? Run.counted(messages, payload) : Outgoing.OVERHEAD + pieces.size();
     }
 
-    /** What it takes of the memory, whether or not the other side has it by now. */
+    /** What it takes of the memory, whether or not the peer has it by now. */
     long memory() {
         return Memory.size(bytes - Outgoing.OVERHEAD) + Memory.OBJECTS;
     }
@@ -60,7 +60,7 @@ final class Item {
         return bytes;
     }
 
-    /** Empty as soon as the other side has it. */
+    /** Empty as soon as the peer has acknowledged it. */
     ByteBuffer payload() {
         return payload;
     }
@@ -89,7 +89,7 @@ final class Item {
         return call == null ? 0 : call.depth();
     }
 
-    /** Puts the pieces of a large payload together. */
+    /** Assembles the chunks of a large payload. */
     void join() {
         if (pieces != null) {
             payload = pieces.whole();
@@ -125,7 +125,7 @@ final class Item {
         return failure;
     }
 
-    /** Whether its caller does not wait any more. */
+    /** Whether its call has ended. */
     boolean isPointless() {
         return call != null && call.isDone();
     }

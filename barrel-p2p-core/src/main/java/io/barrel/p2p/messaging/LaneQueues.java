@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The conversations with a node that wait for room on a lane of the link, in the order in which they get it. */
+/** The conversations with a node that wait for a lane of the link to become writable, in FIFO order. */
 final class LaneQueues {
 
     private final Map<Integer, Set<Conversation>> queues = new HashMap<>();

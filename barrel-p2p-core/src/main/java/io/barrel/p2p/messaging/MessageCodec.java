@@ -217,7 +217,7 @@ public final class MessageCodec {
                 : MessageHeader.Reason.REMOTE_ERROR;
     }
 
-    /** An unknown reason, of a newer version, counts as an error of the other side. */
+    /** An unknown reason, of a newer version, counts as an error of the peer. */
     private static MessagingFailure failure(MessageHeader.Reason reason) {
         return switch (reason) {
             case NO_HANDLER -> MessagingFailure.NO_HANDLER;

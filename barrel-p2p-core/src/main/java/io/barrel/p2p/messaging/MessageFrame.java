@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
  * One frame of a conversation (docs/protocol.md, Messages).
  *
  * @param kind its kind
- * @param caller whether the sender is the calling side; else it is the answering one
+ * @param caller whether the sender is the client side; otherwise it is the server side
  * @param address the address that the caller sends messages to
  * @param epoch increased by the caller when it starts the conversation again
  * @param number position among the numbered messages of its sender, from 1; 0 if it has none
  * @param request number of the request that is answered or cancelled
- * @param received all messages of the other side up to this number have arrived
+ * @param received all messages of the peer up to this number have arrived
  * @param consumed all of them up to this number are finished
  * @param timeout how long the caller waits for a reply, in milliseconds
  * @param failure why there is no reply
@@ -185,11 +185,11 @@ public record MessageFrame(
         FAILURE,
         /** The caller does not wait any more. */
         CANCEL,
-        /** The answering side does not know the conversation, or does not accept it. */
+        /** The server side does not know the conversation, or does not accept it. */
         REFUSED,
         /** A {@link Run}. */
         CASTS,
-        /** The answering side had no memory for the messages after the last one received, and wants them again. */
+        /** The server side had no memory for the messages after the last one received: retransmit them. */
         AGAIN;
 
         /** Whether frames of this kind have a number. */
@@ -202,7 +202,7 @@ public record MessageFrame(
             return this == CAST || this == CASTS;
         }
 
-        /** Whether the calling side sends it, and not the answering one. */
+        /** Whether the client side sends it, and not the server side. */
         boolean isOfCaller() {
             return this == CAST || this == CASTS || this == REQUEST || this == CANCEL;
         }

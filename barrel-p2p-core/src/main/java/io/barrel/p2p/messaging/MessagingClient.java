@@ -76,7 +76,7 @@ public final class MessagingClient implements Messaging {
                 : notRunning(to, address, wantsReply);
     }
 
-    /** Logs it only if no reply is wanted: callers that want one look at the result. */
+    /** Logs it only if no reply is wanted: callers that want one check the result. */
     private CompletableFuture<ByteBuffer> notRunning(NodeId to, String address, boolean wantsReply) {
         String text = wantsReply
                 ? notRunning.cannot("ask " + address + " of " + to)

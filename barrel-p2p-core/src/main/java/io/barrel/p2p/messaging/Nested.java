@@ -5,8 +5,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of a conversation whose replies handlers wait for. They are handled before earlier ones whose handlers wait
- * themselves. Otherwise nodes that ask each other would wait forever.
+ * The nested calls of a conversation: messages whose replies handlers wait for. They overtake earlier messages whose
+ * handlers are awaiting replies themselves. Otherwise nodes that call each other would deadlock.
  */
 final class Nested {
 

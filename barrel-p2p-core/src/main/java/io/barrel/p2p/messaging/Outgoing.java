@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sending side of a conversation: what waits to be sent, and what was sent and is not finished on the other side.
- * Payloads are kept until the other side has them, and are sent again over a new link. Only so much may be sent before the
- * other side has finished it: this way a slow handler makes its callers wait.
+ * The send window of a conversation: the queued messages, and those in flight that the peer has not consumed. Payloads
+ * are kept until they are acknowledged, and are retransmitted over a new link. The bytes in flight are bounded, so a
+ * slow handler applies backpressure to its callers.
  */
 final class Outgoing {
 
-    /** Bytes that may be sent and not finished; a single message may be larger. */
+    /** Max bytes that are sent and not consumed; a single message may be larger. */
     static final int WINDOW = 1 << 20;
 
     /** What a message counts in addition to its payload: its objects at both ends. */
@@ -33,13 +33,13 @@ final class Outgoing {
     private final Deque<Item> waiting = new ArrayDeque<>();
     private final Deque<Item> flight = new ArrayDeque<>();
 
-    /** Those in flight that the other side has not received. */
+    /** Those in flight that the peer has not acknowledged. */
     private final Deque<Item> unheard = new ArrayDeque<>();
 
-    /** Those that must be sent again. Some of them may have been received meanwhile. */
+    /** Those to retransmit. Some of them may have been acknowledged meanwhile. */
     private final Deque<Item> repeating = new ArrayDeque<>();
 
-    /** How many of the unheard ones want no reply. */
+    /** How many of the unacknowledged ones want no reply. */
     private int unheardCasts;
 
     private int waitingMessages;
@@ -57,7 +57,7 @@ final class Outgoing {
         waitingBytes += item.bytes();
     }
 
-    /** Nobody waits for the answer to a message that was not sent: its content is not kept until its turn comes. */
+    /** The call of a queued message has ended: its payload is released now, not when it is dequeued. */
     void drop(Item item) {
         waitingBytes -= item.bytes() - OVERHEAD;
         item.abandon();
@@ -70,7 +70,7 @@ final class Outgoing {
         if (item == null || (!flight.isEmpty() && flightBytes + item.bytes() > WINDOW)) {
             return null;
         }
-        // First, because it may fail for want of memory. Then the message waits on.
+        // First, because it may fail for lack of memory. Then the message stays queued.
         item.join();
         removeFirst();
         item.number = ++last;
@@ -116,7 +116,7 @@ final class Outgoing {
         return 0;
     }
 
-    /** What the other side has not received must be sent again, before all that waits. */
+    /** Schedules all unacknowledged messages for retransmission, ahead of the queued ones. */
     void repeat() {
         repeating.clear();
         repeating.addAll(unheard);
@@ -126,7 +126,7 @@ final class Outgoing {
         return !repeating.isEmpty();
     }
 
-    /** The next one to send again; null if there is none. */
+    /** The next one to retransmit; null if there is none. */
     @Nullable
     Item nextRepeated() {
         Item item = repeating.poll();
@@ -137,7 +137,7 @@ final class Outgoing {
     }
 
     /**
-     * Takes an acknowledgement of the other side.
+     * Handles an acknowledgement of the peer.
      *
      * @param arrived called with each message that is acknowledged for the first time
      * @throws MalformedInputException if it acknowledges what was never sent
@@ -163,7 +163,7 @@ final class Outgoing {
         }
     }
 
-    /** The other side has answered a request out of order, so that it has finished it before earlier ones. */
+    /** The peer has answered a request out of order, so that it has finished it before earlier ones. */
     void answered(long request) {
         for (Iterator<Item> latest = flight.descendingIterator(); latest.hasNext(); ) {
             Item item = latest.next();
@@ -182,7 +182,7 @@ final class Outgoing {
         }
     }
 
-    /** Forgets what was sent, to begin again at number 1; keeps what waits. */
+    /** Discards the messages in flight, to begin again at number 1; keeps the queued ones. */
     void restart() {
         flight.clear();
         unheard.forEach(Item::drop);
@@ -194,14 +194,14 @@ final class Outgoing {
         last = 0;
     }
 
-    /** What the other side does not have: the only items with a content. */
+    /** The queued and the unacknowledged messages: the only ones with a payload. */
     Stream<Item> unheard() {
         return Stream.concat(waiting.stream(), unheard.stream());
     }
 
     /**
-     * Forgets the replies that the other side does not have. It will get failures in place of those that were sent, because
-     * it expects their numbers.
+     * Discards the undelivered replies. The peer will get failures in place of those that were sent, because it
+     * expects their sequence numbers.
      */
     void forget(String why) {
         clear(call -> {});
@@ -211,12 +211,12 @@ final class Outgoing {
         sent.forEach(item -> unheard.add(item.withoutContent(why)));
     }
 
-    /** Removes what waits. */
+    /** Removes the queued messages. */
     void clear(Consumer<Call> lost) {
         clear(item -> true, lost);
     }
 
-    /** Removes the runs that wait. */
+    /** Removes the queued batches. */
     void clearRuns(Consumer<Call> lost) {
         clear(item -> item.messages > 1, lost);
     }
@@ -235,12 +235,12 @@ final class Outgoing {
         }
     }
 
-    /** How many messages without a reply were sent that the other side has not received. */
+    /** How many one-way messages are unacknowledged. */
     int unheardCasts() {
         return unheardCasts;
     }
 
-    /** The calls that were sent and that the other side has not received, in order. */
+    /** The unacknowledged calls, in order. */
     List<Call> unheardCalls() {
         List<Call> calls = new ArrayList<>();
         for (Item item : unheard) {
@@ -251,7 +251,7 @@ final class Outgoing {
         return calls;
     }
 
-    /** The call that was sent with that number; null if the other side has received it. */
+    /** The call that was sent with that number; null if it is acknowledged. */
     @Nullable
     Call unheardCall(long number) {
         for (Item item : unheard) {
@@ -262,7 +262,7 @@ final class Outgoing {
         return null;
     }
 
-    /** How many messages wait. */
+    /** How many messages are queued. */
     int waiting() {
         return waitingMessages;
     }
@@ -271,18 +271,18 @@ final class Outgoing {
         return waitingBytes;
     }
 
-    /** Whether something was sent that the other side has not received. */
+    /** Whether a sent message is unacknowledged. */
     boolean awaitsReceipt() {
         return !unheard.isEmpty();
     }
 
-    /** Whether there is something that the other side has not received, and that takes more than a number. */
+    /** Whether a message is queued, or an unacknowledged one has a payload. */
     boolean hasContent() {
         return !waiting.isEmpty()
                 || unheard.stream().anyMatch(item -> item.payload().hasRemaining());
     }
 
-    /** Whether there is something that the other side has not received. */
+    /** Whether a message is queued or unacknowledged. */
     boolean isUnheard() {
         return !waiting.isEmpty() || awaitsReceipt();
     }

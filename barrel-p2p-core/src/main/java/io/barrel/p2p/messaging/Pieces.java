@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of a large message that may have to wait before it is sent. A collector may give an array of more than half a
- * mebibyte twice the memory that it needs, and several smaller ones not.
+ * The payload of a large queued message, in chunks. The garbage collector may allocate twice the needed memory for an
+ * array of more than 512 KiB, but not for several smaller ones.
  */
 final class Pieces {
 
@@ -27,7 +27,7 @@ final class Pieces {
         }
     }
 
-    /** A copy in pieces; null if the content is small. */
+    /** A copy in chunks; null if the payload is small. */
     static @Nullable Pieces of(ByteBuffer whole) {
         return whole.remaining() > LARGE ? new Pieces(whole) : null;
     }

@@ -7,19 +7,19 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small messages without a reply to one address that go together: they have one number, one receipt and one turn with the handler, which gets
- * them one after the other. Each is preceded by its length in two bytes.
+ * The encoding of a batch: small one-way messages to one address that share one sequence number, one acknowledgement
+ * and one dispatch to the handler, which gets them in order. Each is preceded by its length in two bytes.
  */
 public final class Run {
 
-    /** The most messages of a run. */
+    /** Max messages of a batch. */
     public static final int MOST = 128;
 
     static final int PREFIX = 2;
 
     private Run() {}
 
-    /** Whether another message fits into a run. */
+    /** Whether another message fits into a batch. */
     public static boolean fits(int messages, int bytes) {
         return messages <= MOST && counted(messages, bytes) <= Outgoing.FULL;
     }
@@ -31,14 +31,14 @@ public final class Run {
     /**
      * What a payload counts for the window and the queue, in bytes.
      *
-     * @param messages more than 1 if it is a run
+     * @param messages more than 1 if it is a batch
      */
     static int counted(int messages, ByteBuffer payload) {
         return counted(messages, payload.remaining() - (messages > 1 ? messages * PREFIX : 0));
     }
 
     /**
-     * Counts the messages of a run that another node sent: at least two.
+     * Counts the messages of a received batch: at least two.
      *
      * @throws MalformedInputException if it is not one
      */
@@ -56,7 +56,7 @@ public final class Run {
         return messages;
     }
 
-    /** Takes the content of the next message; null if there is none. It has memory of its own, so that one that is kept does not keep the others. */
+    /** Reads the next payload; null if there is none. It is a copy, so that keeping it does not retain the batch. */
     public static @Nullable ByteBuffer next(ByteBuffer run) {
         if (!run.hasRemaining()) {
             return null;

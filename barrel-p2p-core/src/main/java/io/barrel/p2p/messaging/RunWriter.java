@@ -32,12 +32,12 @@ public final class RunWriter {
      * @param bytes the sum of their lengths
      * @param payload stays as it is
      * @param length of the payload
-     * @return false if there is no room for it, or the memory was released
+     * @return false if it does not fit, or the memory was released
      */
     public boolean write(int messages, int bytes, ByteBuffer payload, int length) {
         int at = messages * Run.PREFIX + bytes;
         boolean fits = Run.fits(messages + 1, bytes + length) && at + Run.PREFIX + length <= room.capacity();
-        // Held, because the run may be closed, sent and released while this thread still copies.
+        // Retained, because the batch may be closed, sent and released while this thread still copies.
         if (!fits || (pooled != null && !pooled.retain())) {
             return false;
         }
@@ -54,7 +54,7 @@ public final class RunWriter {
     }
 
     /**
-     * The run of the messages that were written first, or the payload itself if there is only one.
+     * The batch of the messages that were written first, or the payload itself if there is only one.
      *
      * @param bytes the sum of their lengths
      */
@@ -64,7 +64,7 @@ public final class RunWriter {
         if (pooled != null) {
             return pooled.content(from, length);
         }
-        // No budget counts room that is not used, so it must not be kept while the run waits.
+        // No budget counts unused capacity, so it must not be kept while the batch is queued.
         boolean full = from + length == room.capacity();
         return full ? room.slice(from, length) : ByteBuffer.allocate(length).put(0, room, from, length);
     }

@@ -2,7 +2,7 @@ package io.barrel.p2p.messaging;
 
 import java.util.function.LongSupplier;
 
-/** Sends what waits in conversations, as far as the other nodes and the lanes take it. */
+/** Sends the queued frames of conversations, round-robin for each lane, as far as windows and lanes allow. */
 final class Sender {
 
     private final ExchangePorts ports;
@@ -19,7 +19,7 @@ final class Sender {
         this.clock = clock;
     }
 
-    /** Sends what may be sent, or asks for a link if there is none. */
+    /** Sends what may be sent, or requests a link if there is none. */
     void send(Conversation conversation) {
         Correspondent correspondent = conversation.with;
         if (!correspondent.linked) {
@@ -41,7 +41,7 @@ final class Sender {
         }
     }
 
-    /** If a lane of the link has room, the conversations that wait for it send a frame each, in turn. */
+    /** While a lane is writable, the conversations that wait for it send one frame each, round-robin. */
     void drained(Correspondent correspondent, int lane) {
         while (ports.hasRoom(correspondent.node, lane)) {
             Conversation next = correspondent.queues.poll(lane);
@@ -80,7 +80,7 @@ final class Sender {
         return true;
     }
 
-    /** Asks for a link, unless that was done. */
+    /** Requests a link, unless one was requested already. */
     void connect(Correspondent correspondent) {
         if (!correspondent.connecting) {
             correspondent.connecting = true;

@@ -7,22 +7,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Conversations in which messages were dropped because there was no memory for them. The other sides keep them, and are asked
- * for them again when there is room: those first that have waited longest.
+ * Backpressure for inbound messages: tracks the conversations whose messages were dropped for lack of memory. The
+ * peers keep them, and retransmission is requested when memory is free, longest waiting first.
  */
 final class Shortage {
 
     /** How long it takes to notice that there is memory again, in milliseconds. */
     static final long PERIOD = 50;
 
-    /** After how many periods a node is asked once more if nothing has come: with a link, the question or the answer may be lost. */
+    /** Periods after which a request is repeated if nothing came: it or its response may be lost with a link. */
     private static final int PATIENCE = 40;
 
-    /** How often it is asked for the same messages. If none comes after that, it has none: its calls may have failed while there was no link. */
+    /** Max requests for the same messages. After that the peer has none: its calls may have failed without a link. */
     private static final int QUESTIONS = 2;
 
     /**
-     * After how many periods each node whose messages wait hears from this one. One that hears nothing for 5 s takes the link for
+     * Periods between two keep-alives to a throttled peer. A peer that receives nothing for 5 s considers the link
      * lost.
      */
     private static final int SILENT = 20;
@@ -32,28 +32,28 @@ final class Shortage {
     private final Map<Conversation, Need> waiting = new LinkedHashMap<>();
     private int periods;
 
-    /** What a conversation needs to go on. */
+    /** What a conversation needs to resume. */
     private static final class Need {
 
         /** How much memory, in bytes. */
         final long memory;
 
-        /** How often the other side was asked. */
+        /** How often retransmission was requested. */
         int questions;
 
-        /** In which period it was asked last. */
+        /** The period of the last request. */
         int asked;
 
         Need(long memory) {
             this.memory = memory;
         }
 
-        /** Whether messages may be on their way because the other side was asked. */
+        /** Whether messages may be in flight because of a request. */
         boolean isAsked(int period) {
             return questions > 0 && period - asked < PATIENCE;
         }
 
-        /** Whether the other side was asked in vain. */
+        /** Whether all requests have gone unanswered. */
         boolean isVain(int period) {
             return questions >= QUESTIONS && !isAsked(period);
         }
@@ -73,17 +73,19 @@ final class Shortage {
         conversation.in.drop();
         Need before = waiting.get(conversation);
         if (before != null && before.questions > 0) {
-            // It has had its turn. Otherwise its messages came again over another link, and it keeps its place.
+            // It was served, so it moves to the tail. Otherwise its messages came over another link; it keeps its
+            // place.
             waiting.remove(conversation);
         }
-        // What was sent after it comes again as well.
+        // What was sent after it is retransmitted as well.
         waiting.put(conversation, new Need(Math.max(memory, Outgoing.WINDOW)));
         timers.set(ExchangeTimer.MEMORY, PERIOD);
     }
 
     /**
-     * A handler waits for the reply to a message that did not count because earlier ones were dropped. What this node handles may wait for
-     * that handler, so that no memory would be given back. All are asked for at once, and refused if there is still no memory.
+     * A handler waits for the reply to a message that was ignored because earlier ones were dropped. The handlers of
+     * this node may wait for that handler, so no memory would ever be released. Requests all of them at once; they are
+     * rejected if there is still no memory.
      */
     void hurry(Conversation conversation, long number) {
         Need need = waiting.get(conversation);
@@ -114,7 +116,7 @@ final class Shortage {
         }
     }
 
-    /** Forgets conversations that are over, and those whose messages have come. */
+    /** Removes the closed conversations, and those whose messages have arrived. */
     void forget() {
         waiting.keySet().removeIf(conversation -> isOver(conversation) || !conversation.in.hasDropped());
     }
@@ -123,7 +125,7 @@ final class Shortage {
         return conversation.with.answering.get(conversation.address) != conversation;
     }
 
-    /** Asks for messages that were dropped, as far as there is memory for them now. */
+    /** Requests the retransmission of dropped messages, as far as there is memory for them now. */
     void end() {
         periods++;
         forget();

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Puts frames on links. Each frame also acknowledges what this side has received. If there is no frame to send, one is sent
- * for the acknowledgement alone: at once if the other side waits for it, a little later otherwise.
+ * Sends frames and piggybacks acknowledgements on them. If there is no frame to send, it sends a bare acknowledgement:
+ * at once if the peer waits for it, otherwise as a delayed ACK.
  */
 final class Speech {
 
@@ -34,16 +34,16 @@ final class Speech {
         send(in, MessageFrame.of(in, item));
     }
 
-    /** Sends a message again that the other side may not have. */
+    /** Retransmits a message that the peer may not have. */
     void repeat(Conversation in, Item item) {
         say(in, item);
         if (item.kind == Kind.REQUEST && item.isPointless()) {
-            // It was told so, perhaps before it had the request.
+            // It was cancelled, but the peer may have got the cancellation before the request.
             cancel(in, item.number);
         }
     }
 
-    /** Asks the other side for the messages after the last one received, which were dropped. */
+    /** Requests the retransmission of the dropped messages: those after the last one received. */
     void askAgain(Conversation in) {
         send(in, MessageFrame.control(in, Kind.AGAIN, 0));
     }
@@ -69,12 +69,12 @@ final class Speech {
         effects.send(peer, lane, reply.acknowledgement());
     }
 
-    /** Tells the other node that this conversation does not exist and that its messages are not accepted. */
+    /** Replies that this conversation does not exist and that its messages are not accepted. */
     void refuse(NodeId peer, int lane, MessageFrame frame, MessagingFailure failure, String detail) {
         effects.send(peer, lane, frame.refusal(failure, detail));
     }
 
-    /** Something was received that may not have been acknowledged. */
+    /** Schedules an acknowledgement, if one is pending. */
     void heard(Conversation in, boolean otherWaits) {
         if (!in.in.isUntold()) {
             return;

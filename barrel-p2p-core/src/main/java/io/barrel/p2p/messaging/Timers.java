@@ -4,7 +4,7 @@ import io.barrel.p2p.machine.Effects;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Which timers of an exchange are set. */
+/** The scheduled timers of an exchange; each is scheduled at most once. */
 final class Timers {
 
     private final Set<ExchangeTimer> set = EnumSet.noneOf(ExchangeTimer.class);

@@ -2,7 +2,7 @@ package io.barrel.p2p.messaging;
 
 import java.nio.ByteBuffer;
 
-/** A failure of a handler with more details for callers than its {@linkplain #getCause cause} gives by itself. */
+/** Wraps the failure of a handler, its {@linkplain #getCause cause}, with an error payload for the caller. */
 public final class ToldException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -5,25 +5,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which messages of a conversation handlers have now: one in order, and beside it those that other handlers wait for, as
- * long as all that began before them wait themselves. Any thread.
+ * Decides which messages of a conversation may be handled now: one in order, plus nested calls out of order, as long
+ * as all handlers that began earlier are awaiting replies. Any thread.
  */
 final class Turn {
 
     /**
-     * How many handlers of one conversation may wait for others before it is checked whether they ask each other without an
-     * end.
+     * How many messages of one conversation may be handled out of order before a call cycle is suspected.
      */
     private static final int MANY = 16;
 
-    /** How many handlers wait for a message, in a chain of requests, if they ask each other in a circle. */
+    /** The depth of a chain of nested calls beyond which it is considered a cycle. */
     private static final int DEEP = 32;
 
     private final List<Delivery> beside = new ArrayList<>();
     private @Nullable Delivery inTurn;
     private boolean held;
 
-    /** Begins the next message in order, unless messages beside it are still being handled. */
+    /** Begins the next message in order, unless messages are still being handled out of order. */
     synchronized Delivery.Beginning begin(Delivery next) {
         if (next.isBegun()) {
             return Delivery.Beginning.BEGUN_BEFORE;
@@ -42,8 +41,8 @@ final class Turn {
     }
 
     /**
-     * Whether the next message of a run may be handled. It may not while messages beside the run are handled; {@link #begin} then says when the run
-     * goes on.
+     * Whether the next message of a batch may be handled. It may not while messages are handled out of order;
+     * {@link #begin} then says when the batch resumes.
      */
     synchronized boolean goesOn(Delivery run) {
         // The message before it has ended.
@@ -56,7 +55,7 @@ final class Turn {
         return false;
     }
 
-    /** The rest of a run waits until {@link #begin} is called again. */
+    /** The rest of a batch waits until {@link #begin} is called again. */
     synchronized void pause(Delivery run) {
         run.forgetCurrent();
         inTurn = null;
@@ -96,7 +95,7 @@ final class Turn {
         return goOn;
     }
 
-    /** Whether handlers seem to ask each other without an end. */
+    /** Whether handlers seem to call each other in an endless cycle. */
     synchronized boolean isEndless(Delivery next) {
         return next.depth() > DEEP && beside.size() > MANY;
     }

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/** The counts of a node; kept over its restarts. Any thread. */
+/** The counters of a node; kept over its restarts. Any thread. */
 public final class NodeStatistics {
 
     final LongAdder peersUp = new LongAdder();
@@ -205,7 +205,7 @@ public final class NodeStatistics {
         }
     }
 
-    /** Counts something that was dropped because too much of it was under way. */
+    /** Counts something that was dropped because too much of it was in flight. */
     public void count(NodeOutput.Dropped dropped) {
         (switch (dropped.what()) {
                     case ROUTE_REQUEST -> routeRequestsDropped;
@@ -233,7 +233,7 @@ public final class NodeStatistics {
         return of(peersDown, reason);
     }
 
-    /** News of other members that was refused for that reason. */
+    /** Gossip of other members that was refused for that reason. */
     public LongAdder refused(ReplicaPolicy.Refusal refusal) {
         return of(refused, refusal);
     }

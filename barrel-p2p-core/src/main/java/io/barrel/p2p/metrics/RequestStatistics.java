@@ -10,7 +10,7 @@ public final class RequestStatistics {
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
-    /** Is told of each result. */
+    /** Notified of each result. */
     interface Listener {
 
         /**

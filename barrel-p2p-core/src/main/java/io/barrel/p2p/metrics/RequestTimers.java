@@ -24,7 +24,7 @@ final class RequestTimers implements RequestStatistics.Listener {
         registry.config().onMeterRemoved(this::forget);
     }
 
-    /** Who removes a timer from the registry gets another one with the next message. */
+    /** A timer that is removed from the registry is registered again with the next message. */
     private void forget(Meter removed) {
         messages.values().remove(removed);
         requests.values().remove(removed);

@@ -5,21 +5,24 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** A limit on how many things of one kind may be under way on a node. */
+/** A limit on how many things of one kind may be in flight on a node. */
 public enum SharedLimit {
     /** Messages that have not arrived or have no reply yet. */
     MESSAGES,
-    /** The same for one address of one node: those to which most are under way, by {@code messaging.queue-length} or {@code messaging.queue-bytes}. */
+    /**
+     * The same for one address of one node: those to which most are in flight, by {@code messaging.queue-length} or
+     * {@code messaging.queue-bytes}.
+     */
     QUEUE,
     /** Broadcasts that wait to be sent. */
     BROADCASTS,
-    /** Changes of services, reminders and maps that are not carried out yet. */
+    /** Changes of services, reminders and maps that are not applied yet. */
     CHANGES;
 
     /**
      * Registers the meters.
      *
-     * @param fullness how much of a limit is taken, from 0 to 1; must not block
+     * @param fullness the utilization of a limit, from 0 to 1; must not block
      */
     public static void bindTo(MeterRegistry registry, ToDoubleFunction<SharedLimit> fullness) {
         for (SharedLimit limit : values()) {

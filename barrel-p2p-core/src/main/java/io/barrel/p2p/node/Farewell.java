@@ -23,14 +23,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that members that stay learn that this node leaves (docs/protocol.md, section 8.3). Neighbours that leave
- * at the same time no longer pass broadcasts on. So this node asks each neighbour whether it stays, and as long
- * as too few do, it tells other members, more of them each time. Members that stay also get the recent news of other
- * nodes, which this node may have been the last to hold.
+ * The graceful leave: makes sure that the remaining members learn that this node leaves (docs/protocol.md, section
+ * 8.3). Neighbours that leave at the same time no longer forward broadcasts. So this node probes whether each
+ * neighbour stays, and while too few confirm, it notifies other members in growing waves. Members that stay also get
+ * the recent roster updates of other nodes, which this node may have been the last to hold.
  */
 final class Farewell {
 
-    /** How many members must confirm that they stay: a single one may fail before it has passed the news on. */
+    /** How many members must confirm that they stay: a single one may fail before it has forwarded the update. */
     static final int WITNESSES = 3;
 
     /** Time between two waves of dials, in milliseconds. */
@@ -39,25 +39,25 @@ final class Farewell {
     /** How many members are dialled in the first wave; each later wave is twice as large. */
     static final int FIRST_WAVE = 4;
 
-    /** How many neighbours and members are asked at most. */
+    /** Max neighbours and members that are probed. */
     static final int MOST = 128;
 
-    /** How long neighbours may take to answer before others are dialled, in milliseconds. */
+    /** How long neighbours may take to respond before others are dialled, in milliseconds. */
     static final long NEIGHBOURS_MILLIS = 150;
 
-    /** How long the process waits for more witnesses when it has one, in milliseconds. */
+    /** How long the process waits for more confirmations when it has one, in milliseconds. */
     static final long FURTHER_MILLIS = 200;
 
-    /** How long the process waits for answers, in milliseconds. */
+    /** How long the process waits for responses, in milliseconds. */
     static final long PATIENCE_MILLIS = 500;
 
-    /** How long it waits at most where answers are slow, because machines are busy or far apart, in milliseconds. */
+    /** The max wait where responses are slow, because machines are busy or far apart, in milliseconds. */
     static final long MOST_PATIENCE_MILLIS = 1_000;
 
-    /** The process waits this many times as long as the slowest answer took, within the two limits above. */
+    /** The process waits this many times as long as the slowest response took, within the two limits above. */
     private static final int SLOWEST_ANSWERS = 8;
 
-    /** How long a node that keeps running goes on telling others, in milliseconds. */
+    /** How long a node that keeps running continues to notify others, in milliseconds. */
     static final long LIMIT_MILLIS = 2_000;
 
     private final Plumtree gossip;
@@ -71,22 +71,22 @@ final class Farewell {
     /** Members that are being dialled. */
     private final Set<NodeId> dialled = new HashSet<>();
 
-    /** The questions without an answer. */
+    /** The probes without a response. */
     private final Map<NodeId, Question> asked = new HashMap<>();
 
     /** The nodes to which broadcasts are still sent. */
     private final Set<NodeId> audience = new HashSet<>();
 
-    /** Whether other members are being told. */
+    /** Whether other members are being notified. */
     private boolean saying;
 
-    /** Whether the process was told that it may end. */
+    /** Whether it was reported that the process may exit. */
     private boolean parted;
 
     /** When the node left. */
     private long since;
 
-    /** How long the slowest answer took, in milliseconds. */
+    /** How long the slowest response took, in milliseconds. */
     private long slowest;
 
     /** How many members the next wave dials. */
@@ -95,7 +95,7 @@ final class Farewell {
     /** How many members have confirmed that they stay. */
     private int witnesses;
 
-    /** A question, which is sent over an edge that does not exist. */
+    /** A probe, which is sent over an edge that does not exist. */
     private record Question(long edge, long askedAt) {}
 
     Farewell(
@@ -110,7 +110,7 @@ final class Farewell {
     }
 
     /**
-     * The node has left, and these were its neighbours. They have been told, and are still part of the broadcast tree.
+     * The node has left, and these were its neighbours. They were notified, and are still in the broadcast tree.
      */
     void begin(Collection<NodeId> neighbours, long now) {
         saying = true;
@@ -126,14 +126,14 @@ final class Farewell {
         proceed(now);
     }
 
-    /** The node is told to leave again. */
+    /** Leaving was requested again. */
     void repeat() {
         if (!saying || parted) {
             effects.emit(new NodeOutput.Parted());
         }
     }
 
-    /** Asks a peer over an edge that does not exist. It answers that it does not know the edge, or that it leaves. */
+    /** Probes a peer over an edge that does not exist. It responds that the edge is unknown, or that it leaves. */
     private void ask(NodeId peer, long now) {
         long edge = random.nextLong() | 1;
         asked.put(peer, new Question(edge, now));
@@ -243,7 +243,7 @@ final class Farewell {
         }
     }
 
-    /** Tells no more members, because enough know it or because the node takes part again. */
+    /** Notifies no more members, because enough have confirmed or because the node joins again. */
     void end(long now) {
         if (!saying) {
             return;

@@ -25,9 +25,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes sure that a node that stops does not take the only copy of its durable parts along (docs/protocol.md, Hand-over).
- * It compares them with one member after the other, until one that stays has stored the result. The members are those
- * that it knew when it left the overlay, which may have been long before. After them it tries its contacts.
+ * Makes sure that a stopping node does not hold the only copy of its durable states (docs/protocol.md, Hand-over). It
+ * syncs them with one member after the other, until one that stays has stored the result. The candidates are the
+ * members that it knew when it left the overlay, which may have been long before. After them it tries its contacts.
  */
 final class HandOver {
 
@@ -42,7 +42,7 @@ final class HandOver {
 
     private static final long TICK_MILLIS = 250;
 
-    /** After this silence the next member is asked. It doubles each time, so that a slow one gets its time in the end. */
+    /** After this timeout the next member is tried. It doubles each time, so that a slow one eventually has time. */
     private static final long FIRST_PATIENCE_MILLIS = 1_000;
 
     /** How long contacts may take to answer. The last node of a cluster waits this long if it has silent ones. */
@@ -61,7 +61,7 @@ final class HandOver {
     /** Those that were reached and have not taken the entries. */
     private final Map<NodeId, Peer> declined = new LinkedHashMap<>();
 
-    /** What the member that is being asked has answered, by part. */
+    /** The receipts of the current target, by the name of the state. */
     private final Map<String, Receipt> receipts = new HashMap<>();
 
     private @Nullable NodeId asked;
@@ -93,7 +93,7 @@ final class HandOver {
         this.effects = effects;
     }
 
-    /** The node is about to leave the overlay, and to forget its members. */
+    /** Collects the candidates: the node is about to leave the overlay, and to clear its views. */
     void remember(List<Peer> neighbours, Roster roster) {
         candidates.clear();
         neighbours.forEach(peer -> candidates.put(peer.node(), peer));
@@ -162,7 +162,7 @@ final class HandOver {
         }
     }
 
-    /** A part has completed its comparison with a member. */
+    /** A replicated state has completed its sync with a member. */
     void answered(String part, SyncOutput.HandedOver answer, long now) {
         NodeId peer = answer.peer();
         if (!underWay || !peer.equals(asked)) {

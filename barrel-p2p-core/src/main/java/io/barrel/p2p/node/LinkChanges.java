@@ -12,8 +12,8 @@ import io.barrel.p2p.wire.Peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the protocols of a node, in the order they need, which links have come and gone, and which of the linked nodes
- * are neighbours.
+ * Notifies the protocols of a node, in the order they need, of links that come up or go down, and of changes of the
+ * active view.
  */
 final class LinkChanges {
 
@@ -88,7 +88,8 @@ final class LinkChanges {
     void neighborDown(PeerDown down) {
         DownReason reason = down.node().equals(restarting) ? DownReason.DROPPED : down.reason();
         if (reason != DownReason.SHUTDOWN) {
-            // While a node leaves, it still passes broadcasts on to its former neighbours, until its farewell is over.
+            // While a node leaves, it still forwards broadcasts to its former neighbours, until the leave protocol
+            // ends.
             context.steps.add(() -> gossip.handle(new GossipInput.NeighborDown(down.node())));
         }
         roster.tell(new RosterInput.NeighborDown(down.node(), reason));

@@ -83,7 +83,7 @@ final class NodeExchange {
         return message instanceof MessageFrame || message instanceof RelayMessage;
     }
 
-    /** Whether a link to a node is in use: something is under way with it, or went over it recently. */
+    /** Whether a link to a node is in use: a conversation is active, or packets were relayed over it recently. */
     boolean uses(NodeId peer, long now) {
         return !exchange.isIdle(peer) || relays.uses(peer, now);
     }

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * Connects broadcasts with the other protocols of a node: they use the edges of the overlay, and carry the news of the
- * other protocols.
+ * Connects broadcasts with the other protocols of a node: they use the edges of the overlay, and carry the updates of
+ * the other protocols.
  */
 final class NodeGossip {
 
@@ -34,7 +34,7 @@ final class NodeGossip {
     /**
      * Creates it without broadcasts.
      *
-     * @param news gets broadcasts of other nodes that are for the protocols of this one, as a step of their own
+     * @param news gets broadcasts of other nodes on internal topics, as a step of their own
      */
     NodeGossip(MachineContext context, HyParView membership, Consumer<Broadcast> news) {
 

@@ -97,20 +97,20 @@ public sealed interface NodeInput extends ProtocolInput {
         }
     }
 
-    /** Entries that a part had on disk, all or a portion of them. Comes before {@code Start}. */
+    /** Entries that a state had on disk, all or a portion of them. Comes before {@code Start}. */
     record Restored(String part, List<ReplicaEntry> entries) implements NodeInput {}
 
-    /** The entries on disk were lost: every part must write its entries again. */
+    /** The entries on disk were lost: every state must write its entries again. */
     record KeepAll() implements NodeInput {}
 
     /** All contacts were tried; see {@link SyncInput.ContactsTried}. */
     record ContactsTried(ContactsResult result) implements NodeInput {}
 
-    /** An input for one durable part. */
+    /** An input for one durable state. */
     record OfSync(String part, SyncInput input) implements NodeInput {}
 
     /**
-     * This node has left and is about to end: it takes no more writes, and hands its durable parts over. Leads to one
+     * This node has left and is about to end: it takes no more writes, and hands its durable states over. Leads to one
      * {@link NodeOutput.HandedOver}.
      */
     record HandOver(long timeoutMillis) implements NodeInput {}
@@ -125,17 +125,17 @@ public sealed interface NodeInput extends ProtocolInput {
     record ProbeEnded(NodeId peer, boolean reached) implements NodeInput {}
 
     /**
-     * A handshake told the time of another node's clock.
+     * A handshake carried the time of another node's clock.
      *
      * @param wallMillis milliseconds since 1970
      * @param proven whether the node has proved its identity
      */
     record ClockRead(NodeId node, long wallMillis, boolean proven) implements NodeInput {}
 
-    /** This node is about to tell another node its incarnation, which must not be from the future. */
+    /** This node is about to send its incarnation to another node; it must not be from the future. */
     record Introduced() implements NodeInput {}
 
-    /** The reason why others refused this node was removed: if it has no neighbour, it looks for a contact now. */
+    /** The reason why others refused this node was removed: if it has no neighbour, it searches for a contact now. */
     record Seek() implements NodeInput {}
 
     /** A timer fired. */

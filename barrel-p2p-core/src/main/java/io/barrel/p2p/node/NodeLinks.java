@@ -3,7 +3,7 @@ package io.barrel.p2p.node;
 import io.barrel.p2p.roster.RosterLinks;
 import io.barrel.p2p.wire.NodeId;
 
-/** What a node needs to know of its links. Answers without blocking; on the loop. */
+/** The queries that a node makes of its links. None blocks; on the loop. */
 public interface NodeLinks extends RosterLinks {
 
     /** Whether there is a direct link to a node. */

@@ -45,11 +45,11 @@ import io.barrel.p2p.wire.Peer;
 import java.util.Optional;
 
 /**
- * The protocols of one node, connected with each other: HyParView tells Plumtree and the roster who the neighbours are,
- * Plumtree carries the news of the roster, and the roster tells HyParView which members to dial from time to time, and
- * tells messages where members are. It has no thread, no clock and no socket.
+ * Wires the protocols of one node together: HyParView supplies the neighbours to Plumtree and the roster, Plumtree
+ * carries the updates of the roster, and the roster supplies lost members to HyParView and addresses to messaging. It
+ * does no I/O and has no thread or clock.
  *
- * <p>The machines never call each other: what one asks of another waits until it has returned.
+ * <p>The machines never call each other: an input from one to another is queued until the first has returned.
  *
  * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
  */
@@ -118,7 +118,7 @@ public final class NodeMachine {
         return roster.roster();
     }
 
-    /** A replicated part; not to be changed. */
+    /** A replicated state; not to be changed. */
     public <P extends ReplicatedPart> P part(String name, Class<P> type) {
         return parts.part(name, type);
     }
@@ -133,7 +133,7 @@ public final class NodeMachine {
         return exchange.awaitsReceipt(peer);
     }
 
-    /** How much of the fullest queue of messages to one address of one node is taken, from 0 to 1. */
+    /** The utilization of the fullest queue to one address of one node, from 0 to 1. */
     public double fullestQueue() {
         return exchange.fullness();
     }
@@ -143,12 +143,12 @@ public final class NodeMachine {
         return handled;
     }
 
-    /** The latest stamp of this node's hybrid clock. */
+    /** The latest timestamp of this node's hybrid clock. */
     public long latestStamp() {
         return time.stamps().highWater();
     }
 
-    /** Whether members and all parts have been compared with those of a neighbour. */
+    /** Whether the roster and all replicated states have completed a sync with a neighbour. */
     public boolean hasCompared() {
         return roster.roster().hasCompared() && parts.haveCompared();
     }
@@ -181,7 +181,7 @@ public final class NodeMachine {
     private void look() {
         NodeTime.Change change = time.look(context.now);
         if (change == NodeTime.Change.SET_BACK) {
-            // The parts first, so that a node that learns of the new incarnation from this one finds its services
+            // The states first, so that a node that learns of the new incarnation from this one finds its services
             // already.
             parts.tell(new PartInput.Reincarnated(time.incarnation(), true), context.now);
             roster.tell(new RosterInput.SetBack(time.incarnation()));

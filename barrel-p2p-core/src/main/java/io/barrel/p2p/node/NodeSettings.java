@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepAliveMillis how often a keep-alive is sent over a watched link that is silent
  * @param idleMillis silence after which a watched link is lost
  * @param maxClockDifferenceMillis by how much the clocks of two nodes may differ before something is refused
- * @param parts options of parts, at most one of each type
+ * @param parts options of replicated states, at most one of each type
  * @param version of its software, which it publishes; null if it does not
  */
 public record NodeSettings(

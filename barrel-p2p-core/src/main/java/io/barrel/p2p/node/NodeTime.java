@@ -33,14 +33,15 @@ final class NodeTime {
     }
 
     /**
-     * Makes the stamps of maps and reminders. It continues from the entries on disk. The other clock continues from a
+     * Makes the timestamps of maps and reminders. It continues from the entries on disk. The other clock continues
+     * from a
      * reserve that is seconds ahead after a restart, so its writes would win over later removals on other nodes.
      */
     HybridClock dataStamps() {
         return dataStamps;
     }
 
-    /** Makes the stamps of entries that this node writes. */
+    /** Makes the timestamps of entries that this node writes. */
     HybridClock stamps() {
         return stamps;
     }
@@ -60,7 +61,7 @@ final class NodeTime {
         return clock.isTooFarAhead();
     }
 
-    /** The clock of another node was read. A linked node tells its time itself, and only that counts. */
+    /** The clock of another node was read. A linked node reports its time itself, and only that counts. */
     void read(NodeId node, long wallMillis, boolean proven) {
         if (proven || !links.isLinked(node)) {
             clock.read(node, wallMillis, proven);

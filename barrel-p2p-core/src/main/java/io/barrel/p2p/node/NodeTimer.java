@@ -6,10 +6,10 @@ import io.barrel.p2p.replica.ReplicaTimer;
 /** The timers of a node, beside those of its machines that it passes on unchanged. */
 public sealed interface NodeTimer extends ProtocolTimer {
 
-    /** A timer of a replicated part, with the name of the part. */
+    /** A timer of a replicated state, with the name of the state. */
     record OfPart(String part, ReplicaTimer timer) implements NodeTimer {}
 
-    /** A timer that a replicated part has asked for, with the name of the part. */
+    /** A timer that a replicated state has asked for, with the name of the state. */
     record WakePart(String part) implements NodeTimer {}
 
     /** Time to check which members have learned that this node leaves. */

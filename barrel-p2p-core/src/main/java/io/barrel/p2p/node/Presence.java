@@ -9,7 +9,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 
-/** Whether a node takes part in its cluster. It joins and leaves with all its protocols. */
+/** Joins and leaves the cluster with all protocols of a node, in the required order. */
 final class Presence {
 
     private final MachineContext context;

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Limits how many messages without a reply are on their way to one node over others. No caller is slowed down by
- * waiting for a reply, and relays have work of their own.
+ * Limits the one-way messages in flight to one node over relays. No reply slows their callers down, and relays have
+ * work of their own.
  */
 final class RelayedCasts {
 
@@ -20,7 +20,7 @@ final class RelayedCasts {
         this.most = most;
     }
 
-    /** Whether there is room for another message. If so, it counts until it has ended. */
+    /** Whether another message is within the limit. If so, it counts until it has ended. */
     boolean begin(Call call) {
         Set<Call> toTarget = open.computeIfAbsent(call.to(), target -> new HashSet<>());
         return toTarget.size() < most && toTarget.add(call);

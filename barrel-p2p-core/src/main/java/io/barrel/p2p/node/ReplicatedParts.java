@@ -50,8 +50,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node knows about the cluster apart from the roster, by name. An input waits until the current step has
- * returned, and each part gets it in a step of its own, so that a part that fails does not affect the others.
+ * The replicated states of a node apart from the roster, by name. An input is queued until the current step has
+ * returned, and each state gets it in a step of its own, so that a state that fails does not affect the others.
  */
 final class ReplicatedParts {
 
@@ -68,16 +68,16 @@ final class ReplicatedParts {
     private boolean refusesWrites;
     private @Nullable Command unanswered;
 
-    /** What parts have written and not broadcast, by their names, while several commands are carried out; else null. */
+    /** What states have written and not broadcast, by their names, while several commands are applied; else null. */
     private @Nullable Map<String, BroadcastCoalescer> written;
 
     /**
-     * Creates the parts of a node. A new part is one more line here.
+     * Creates the replicated states of a node. A new one is one more line here.
      *
      * @param publish publishes a broadcast to a topic, after the current call
      * @param others takes what the other protocols of the node must know
      * @param hasNeighbours whether the overlay has an active peer
-     * @param handedOver takes the result of the hand-over of a part, with its name
+     * @param handedOver takes the result of the hand-over of a state, with its name
      */
     ReplicatedParts(
             MachineContext context,
@@ -152,29 +152,29 @@ final class ReplicatedParts {
         }
     }
 
-    /** The parts that are kept on disk; not to be changed. */
+    /** The states that are kept on disk; not to be changed. */
     List<DurablePart> durable() {
         return durable;
     }
 
-    /** Passes an input to the durable parts. */
+    /** Passes an input to the durable states. */
     void sync(SyncInput input, long now) {
         durable.forEach(part -> tell(part.name(), input, now));
     }
 
-    /** Passes an input to one durable part. */
+    /** Passes an input to one durable state. */
     void sync(NodeInput.OfSync of, long now) {
         tell(of.part(), of.input(), now);
     }
 
-    /** Tells the parts that wait for other nodes at the start. */
+    /** Notifies the states that wait for other nodes at the start. */
     void contactsTried(NodeInput.ContactsTried tried, long now) {
         SyncInput input = new SyncInput.ContactsTried(tried.result());
         sync(input, now);
         tell(ClaimReplica.NAME, input, now);
     }
 
-    /** From now on the application cannot write to durable parts: nobody would get what it writes. */
+    /** From now on the application cannot write to durable states: nobody would get what it writes. */
     void refuseWrites() {
         refusesWrites = true;
     }
@@ -195,7 +195,7 @@ final class ReplicatedParts {
                 : new Standing(standing.incarnation(), false, standing.suspected());
     }
 
-    /** The part with that name and type; not to be changed. */
+    /** The state with that name and type; not to be changed. */
     <P extends ReplicatedPart> P part(String name, Class<P> type) {
         ReplicatedPart part = parts.get(name);
         if (part == null) {
@@ -204,17 +204,17 @@ final class ReplicatedParts {
         return type.cast(part);
     }
 
-    /** Whether each part was compared with that of another node. */
+    /** Whether each state has completed a sync with another node. */
     boolean haveCompared() {
         return parts.values().stream().allMatch(part -> part.hasCompared() || part.capability() != null);
     }
 
-    /** Passes an input to all parts. */
+    /** Passes an input to all states. */
     void tell(PartInput input, long now) {
         parts.values().forEach(part -> context.steps.add(() -> part.handle(input, now)));
     }
 
-    /** A node became a neighbour: parts that it knows are compared with its own. */
+    /** A node became a neighbour: the states that it supports are synced with it. */
     void neighbourUp(NodeId node, long now) {
         for (ReplicatedPart part : parts.values()) {
             String capability = part.capability();
@@ -231,7 +231,7 @@ final class ReplicatedParts {
         }
     }
 
-    /** Gives commands to their parts, and broadcasts what each part writes for them in as few messages as possible. */
+    /** Enqueues commands, and broadcasts what each state writes for them in as few messages as possible. */
     void tell(List<Command> commands, long now) {
         if (commands.size() == 1) {
             tell(commands.get(0), now);
@@ -252,7 +252,7 @@ final class ReplicatedParts {
         return new BroadcastCoalescer(BroadcastCoalescer.Policy.COMMANDS, broadcast -> carryOut(name, broadcast));
     }
 
-    /** Gives a command of the application or an operator to its part. It is always answered, even if the part fails. */
+    /** Enqueues a command of the application or an operator. It always gets a result, even if its state fails. */
     void tell(Command command, long now) {
         ReplicatedPart part = parts.get(command.part());
         if (part == null) {
@@ -280,12 +280,12 @@ final class ReplicatedParts {
         context.effects.emit(new PartOutput.Answered(command, answer));
     }
 
-    /** A message of a neighbour arrived. Ignored if this node does not have that part. */
+    /** A message of a neighbour arrived. Ignored if this node does not have that state. */
     void received(NodeId from, ReplicaFrame frame, long now) {
         tell(frame.replica(), new ReplicaInput.Received(from, frame.message(), frame.state()), now);
     }
 
-    /** What a part had on disk. Ignored if this version does not have that part. */
+    /** What a state had on disk. Ignored if this version does not have that state. */
     void restored(NodeInput.Restored restored, long now) {
         tell(restored.part(), new ReplicaInput.Restored(self, restored.entries()), now);
     }
@@ -312,7 +312,8 @@ final class ReplicatedParts {
     }
 
     /**
-     * Whether this is a durable part of a lone node. A broadcast would only keep its values a second time, in the cache
+     * Whether this is a durable state of a lone node. A broadcast would only keep its values a second time, in the
+     * cache
      * of the gossip: a node that joins later gets them by anti-entropy.
      */
     private boolean isOnlyCopy(String name) {

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs what machines ask of each other. A step waits until the current one has returned. Not safe for use by several
- * threads.
+ * A run-to-completion queue for the calls between the machines of a node: a step runs after the current one has
+ * returned. Not thread-safe.
  */
 final class Steps {
 

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Passes packets on along their routes. Each packet names its whole route, so a relay keeps no state of those it relays
+ * Forwards source-routed packets. Each packet names its whole route, so a relay keeps no state of the nodes it relays
  * for, except when it last did.
  */
 final class PacketRelay {
 
-    /** How long a link counts as used after a packet of another node was passed on over it, in milliseconds. */
+    /** How long a link counts as used after a packet of another node was forwarded over it, in milliseconds. */
     static final long IN_USE = 60_000;
 
     private final NodeId self;
@@ -27,7 +27,7 @@ final class PacketRelay {
     private long sweptAt;
 
     /**
-     * A relay that has not passed on anything.
+     * A relay that has not forwarded anything.
      *
      * @param broken called with a route of this node that does not work any more
      */
@@ -70,7 +70,7 @@ final class PacketRelay {
     }
 
     /**
-     * A packet of this node, or of one before it on the route, could not be passed on by a later one.
+     * A packet of this node, or of one before it on the route, could not be forwarded by a later one.
      *
      * @throws MalformedInputException if the route does not contain both nodes one after the other
      */

@@ -13,13 +13,13 @@ public sealed interface RelayMessage extends ProtocolMessage {
      * Asks for a route to a node.
      *
      * @param id chosen at random by the node that asks
-     * @param ttl how often it may be passed on
+     * @param ttl how often it may be forwarded
      * @param visited the node that asks, then those that passed the request on
      */
     record Request(long id, NodeId target, int ttl, List<NodeId> visited) implements RelayMessage {}
 
     /**
-     * The answer, on its way back.
+     * The reply, on its way back.
      *
      * @param path from the node that asked to the target, or to the node that answers if nothing was found
      */
@@ -33,7 +33,7 @@ public sealed interface RelayMessage extends ProtocolMessage {
     record Packet(Route route, int position, ByteBuffer packet) implements RelayMessage {}
 
     /**
-     * A packet could not be passed on. Sent back along the route to the origin.
+     * A packet could not be forwarded. Sent back along the route to the origin.
      *
      * @param position index in the route of the node that this message is sent to
      */

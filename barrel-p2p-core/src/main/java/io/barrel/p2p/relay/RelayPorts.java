@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.Optional;
 
-/** What {@link Relays} need to know in addition to what their router does. Answers without blocking. */
+/** The queries that {@link Relays} makes in addition to those of its router. None blocks. */
 public interface RelayPorts extends RouterPorts {
 
     /** How many lanes a link has. */

@@ -30,7 +30,7 @@ public final class Router {
     /** How many neighbours are asked at the same time. */
     static final int ASKED = 3;
 
-    /** How long to wait for an answer, in milliseconds. */
+    /** How long to wait for a reply, in milliseconds. */
     static final long PATIENCE = 8_000;
 
     private final NodeId self;
@@ -45,7 +45,7 @@ public final class Router {
     private int inFlight;
     private long now;
 
-    /** A route that this node looks for. */
+    /** A route search of this node. */
     private static final class Search {
         final long id;
         final long giveUpAt;

@@ -3,7 +3,7 @@ package io.barrel.p2p.relay;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collection;
 
-/** What a {@link Router} needs to know. Answers without blocking. */
+/** The queries that a {@link Router} makes of its node. None blocks. */
 public interface RouterPorts {
 
     /** Whether there is a direct link to a node. */

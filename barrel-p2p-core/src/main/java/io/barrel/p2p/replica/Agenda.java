@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** When each item is due, in milliseconds of one clock. Not safe for use by several threads. */
+/** A priority queue of distinct items by deadline, in milliseconds of one clock. Not thread-safe. */
 public final class Agenda<T> {
 
     private final Map<T, Item<T>> items = new HashMap<>();
@@ -15,13 +15,13 @@ public final class Agenda<T> {
     private record Item<T>(long at, T what) {}
 
     /**
-     * Creates an empty agenda. The comparator orders items that are due at the same time; it must tell all items apart.
+     * Creates an empty queue. The comparator orders items with the same deadline; it must distinguish all items.
      */
     public Agenda(Comparator<? super T> order) {
         this.order = new TreeSet<>(Comparator.<Item<T>>comparingLong(Item::at).thenComparing(Item::what, order));
     }
 
-    /** Adds an item, unless it is planned for an earlier time already. */
+    /** Adds an item, unless it has an earlier deadline already. */
     public void add(T what, long at) {
         Item<T> before = items.get(what);
         if (before == null || at < before.at()) {

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Answers the requests of other nodes that compare themselves with this one. Keeps no state of them; every answer is
- * bounded.
+ * The responder of anti-entropy: responds to the requests of peers that sync with this node. Stateless; every response
+ * is bounded.
  */
 final class Answers {
 
-    /** An answer to a comparison includes the next digest as long as it has fewer bytes than this. */
+    /** A response includes the next digest as long as it has fewer bytes than this. */
     private static final int MAX_BYTES = 256 << 10;
 
     /** The size of a listed entry without its version, in bytes. */

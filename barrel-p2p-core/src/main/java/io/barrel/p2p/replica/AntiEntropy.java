@@ -17,25 +17,25 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides with which node this one compares itself, and when: one comparison of its own at a time, with new neighbours
- * before random ones. Also answers the requests of other nodes.
+ * Schedules anti-entropy: decides with which peer this node syncs, and when. It initiates one sync session at a time,
+ * with new neighbours before random ones. Also responds to the requests of other nodes.
  */
 final class AntiEntropy {
 
-    /** A comparison ends if the peer does not answer a request for this long. */
+    /** A session ends if the peer does not respond to a request for this long. */
     static final long ANSWER_MILLIS = 30_000;
 
-    /** A comparison that takes longer than this ends with the next answer, so that others can begin. */
+    /** A session that takes longer than this ends with the next response, so that others can begin. */
     static final long SESSION_MILLIS = 300_000;
 
-    /** After this long without an answer, a comparison ends if another peer is to be consulted. */
+    /** After this long without a response, an explicit sync with another peer preempts the session. */
     static final long PATIENCE_MILLIS = 500;
 
-    /** Changes are passed on after one to two times this long, together with those that follow meanwhile. */
+    /** Changes are propagated after one to two times this long, together with those that follow meanwhile. */
     static final long SPREAD_MILLIS = 500;
 
     /**
-     * How many new neighbours may wait for the end of a comparison. Others are compared with when they are chosen at
+     * Max new neighbours that wait for the current session to end. Others are synced with when they are chosen at
      * random.
      */
     private static final int MAX_WAITING = 64;
@@ -48,7 +48,7 @@ final class AntiEntropy {
     private final List<NodeId> neighbours = new ArrayList<>();
     private final Set<NodeId> waiting = new LinkedHashSet<>();
     private @Nullable SyncSession current;
-    /** The nodes that sent changes that were not passed on yet. */
+    /** The nodes that sent changes that are not propagated yet. */
     private final Set<NodeId> tellers = new LinkedHashSet<>();
 
     private long heardAt;
@@ -85,8 +85,7 @@ final class AntiEntropy {
     }
 
     /**
-     * Compares with a peer that need not be a neighbour. A comparison whose peer does not answer does not delay this
-     * one.
+     * Syncs with a peer that need not be a neighbour. A session whose peer does not respond does not delay this one.
      */
     void consult(NodeId peer, long now) {
         if (current != null && now - heardAt >= PATIENCE_MILLIS) {
@@ -96,7 +95,7 @@ final class AntiEntropy {
         startOrWait(peer, now);
     }
 
-    /** Ends the comparison if its peer has not answered for that long, and returns whether it did. */
+    /** Ends the session if its peer has not responded for that long, and returns whether it did. */
     boolean abandonIfSilent(long millis, long now) {
         boolean silent = current != null && now - heardAt >= millis;
         if (silent) {
@@ -106,13 +105,13 @@ final class AntiEntropy {
         return silent;
     }
 
-    /** Compares with a peer at once, in place of any other comparison, and has it store the result. */
+    /** Syncs with a peer at once, preempting any other session, and has it store the result. */
     void handOver(NodeId peer, long now) {
         started++;
         start(peer, false, true, now);
     }
 
-    /** Compares with a peer now, or when the comparison that is under way has ended. */
+    /** Syncs with a peer now, or when the current session has ended. */
     void startOrWait(NodeId peer, long now) {
         if (current == null) {
             start(peer, now);
@@ -201,7 +200,7 @@ final class AntiEntropy {
         return store.isCleared(entry) || (peer != null && peer.full() && !listener.freesRoom(entry));
     }
 
-    /** Ends the comparison and begins the next one that waits. */
+    /** Ends the sync session and begins the next one that waits. */
     private void end(long now) {
         current = null;
         effects.cancel(new ReplicaTimer.SessionTimeout());
@@ -216,7 +215,7 @@ final class AntiEntropy {
         }
     }
 
-    /** The timer is not set again for every answer. When it fires, this checks how long ago the last answer was. */
+    /** The timer is not reset for every response. When it fires, this checks the age of the last response. */
     void timeoutElapsed(long now) {
         if (current != null && !abandonIfSilent(ANSWER_MILLIS, now)) {
             scheduleTimeout(heardAt + ANSWER_MILLIS - now);
@@ -235,7 +234,7 @@ final class AntiEntropy {
             merge(from, push.entries());
             send(from, new ReplicaMessage.Pushed(push.session()), withArchive);
             if (neighbours.contains(from) && !removalsOf(push.entries(), told).isEmpty()) {
-                // Only who leads a comparison can send them.
+                // Only the initiator of a session can send them.
                 startOrWait(from, now);
             }
         } else if (message instanceof ReplicaMessage.Flush flush && told != null) {
@@ -287,7 +286,7 @@ final class AntiEntropy {
         }
         unexpected += Math.abs(nonsense);
         if (current != session) {
-            return; // The application was told of a change, and that ended the comparison.
+            return; // The application was notified of a change, and that ended the session.
         }
         if (nonsense < 0) {
             end(now);
@@ -309,7 +308,7 @@ final class AntiEntropy {
             return;
         }
         listener.progressed();
-        // Neighbours can only learn of it by comparing, and the next comparison with them may be far off.
+        // Neighbours can only learn of it by anti-entropy, and the next session with them may be far off.
         tellers.add(from);
         if (tellers.size() == 1) {
             effects.schedule(new ReplicaTimer.Spread(), SPREAD_MILLIS + random.nextLong(SPREAD_MILLIS));
@@ -317,8 +316,7 @@ final class AntiEntropy {
     }
 
     /**
-     * Passes on changes: compares with every neighbour one after the other, except with one that was the only source of
-     * them.
+     * Propagates changes: syncs with every neighbour one after the other, except with one that was their only source.
      */
     void spread(long now) {
         waiting.addAll(neighbours);

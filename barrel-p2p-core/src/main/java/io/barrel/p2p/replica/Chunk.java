@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * As many of the entries that another node lacks as one message can hold. A key says where to continue, instead of kept
- * state, because entries may be added and removed between two chunks.
+ * One page of the entries that a peer lacks, sized for one message. The cursor is a key instead of kept state, because
+ * entries may be added and removed between two chunks.
  *
  * @param entries the entries that the other node lacks
  * @param finished how many of the ranges, from the first, are complete
@@ -16,17 +16,17 @@ import java.util.function.Predicate;
  */
 record Chunk(List<ReplicaEntry> entries, int finished, ByteString after) {
 
-    /** The most entries of a chunk. */
+    /** Max entries of a chunk. */
     static final int MAX_ENTRIES = 512;
 
-    /** The most bytes of a chunk that has more than one entry: keys, versions and values. */
+    /** Max bytes of a chunk that has more than one entry: keys, versions and values. */
     static final int MAX_BYTES = 256 << 10;
 
-    /** The most ranges a chunk is collected from. */
+    /** Max ranges a chunk is collected from. */
     static final int MAX_RANGES = 64;
 
     /**
-     * The next chunk. Looks at no more than 512 entries that are sent, and 32 for each range that are not.
+     * The next chunk. Scans at most 512 entries that are sent, and 32 for each range that are not.
      *
      * @param ranges at most {@link #MAX_RANGES}; {@code have} is what the other node holds
      * @param after the key after which to continue in the first range; empty to begin

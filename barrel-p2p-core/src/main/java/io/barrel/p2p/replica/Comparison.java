@@ -25,17 +25,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A comparison that this node leads: what is still to be compared, fetched and pushed, and the one request that has no
- * answer yet. It works depth first, and fetches and pushes before it compares more, so it remembers at most 16 times as
- * many prefixes as one request has, which is 1,024. It descends only where this node itself holds more entries than a
- * leaf, whatever the other node claims.
+ * An anti-entropy session that this node initiates: what is still to be compared, fetched and pushed, and the one
+ * outstanding request. It walks the digest tree depth first, and fetches and pushes before it compares more, so it
+ * holds at most 16 times as many prefixes as one request has, which is 1,024. It descends only where this node itself
+ * holds more entries than a leaf, whatever the peer claims.
  */
 final class Comparison {
 
-    /** The most requests. The rest is left to the next comparison; entries that arrived are kept. */
+    /** Max requests. The rest is left to the next sync session; entries that arrived are kept. */
     static final int MAX_REQUESTS = 16_384;
 
-    /** The most digests of a request. */
+    /** Max digests of a request. */
     static final int MAX_DIGESTS = 64;
 
     /** A request to fetch includes the next range as long as it lists fewer entries than this. */
@@ -65,7 +65,7 @@ final class Comparison {
         return peer;
     }
 
-    /** Whether a message of a peer answers the request that has no answer yet. */
+    /** Whether a message of a peer is the response to the outstanding request. */
     boolean isAnswer(NodeId from, ReplicaMessage message) {
         return from.equals(peer)
                 && message.session() == session
@@ -85,7 +85,7 @@ final class Comparison {
         toFlush = true;
     }
 
-    /** Pushes removals that the digests do not show. At most as many as the last answer had entries. */
+    /** Pushes removals that the digests do not show. At most as many as the last response had entries. */
     void push(List<ReplicaEntry> archived) {
         removals.addAll(archived);
     }
@@ -163,9 +163,9 @@ final class Comparison {
     }
 
     /**
-     * Takes an answer to a comparison.
+     * Handles the response to a request to compare.
      *
-     * @return how many parts of the answer are invalid; negative if all of it is, and the comparison must end
+     * @return how many parts of the response are invalid; negative if all of it is, and the sync session must end
      */
     int take(Differences answer) {
         List<Digest> digests = ((Compare) unanswered()).digests();
@@ -230,7 +230,7 @@ final class Comparison {
     }
 
     /**
-     * Takes an answer to a request to fetch. The caller merges the entries.
+     * Handles the response to a request to fetch. The caller merges the entries.
      *
      * @return as for {@link #take(Differences)}
      */
@@ -272,7 +272,7 @@ final class Comparison {
         return false;
     }
 
-    /** Whether an entry is one that was asked for. */
+    /** Whether an entry was requested. */
     boolean isAskedFor(ReplicaEntry entry) {
         return ((Fetch) unanswered())
                 .ranges().stream().anyMatch(range -> range.prefix().contains(entry.keyHash()));

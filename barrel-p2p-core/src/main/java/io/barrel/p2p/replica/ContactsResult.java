@@ -1,15 +1,15 @@
 package io.barrel.p2p.replica;
 
-/** What a node knows when it has tried all its contacts, and none has led to a node that it did not know. */
+/** The result of trying all contacts, when none has led to an unknown node. */
 public enum ContactsResult {
     /**
      * There is no contact, and no other node is about to dial this one: it has never met one, or its shared discovery
      * directory lists none.
      */
     ALONE,
-    /** There is no contact, according to sources that can tell. This node may be the contact of its former peers. */
+    /** There is no contact, according to authoritative sources. This node may be the contact of its former peers. */
     NO_CONTACT,
-    /** The contacts are silent, or their sources cannot tell that there is none. */
+    /** The contacts do not respond, or their sources cannot rule out that there is one. */
     UNANSWERED,
     /** A contact has refused this node or was refused by it, so another node runs. */
     REFUSED,

@@ -1,16 +1,16 @@
 package io.barrel.p2p.replica;
 
 /**
- * What a node tells about its copy of a durable replica, with each message of anti-entropy. Nodes of the last release
- * without it tell nothing. Times are in milliseconds since 1970.
+ * A summary of a node's copy of a durable replica, sent with each anti-entropy message. Nodes of the last release
+ * without it send none. Times are in milliseconds since 1970.
  *
  * @param lineage the same for all copies that descend from one another; 0 before the first synchronization
  * @param lineageSince when the lineage began
  * @param horizon the time of the newest tombstone that it has dropped; 0 if there is none
  * @param distance 0 if it is synchronized; otherwise over how many hops entries may still reach it, or {@link #FAR}
- * @param full whether it has no room for more entries, and wants removals only
+ * @param full whether it has no capacity for more entries, and wants removals only
  * @param entries how many entries it holds, tombstones included
- * @param withArchive whether the comparison includes {@linkplain ReplicaEntry#isArchived archived} entries
+ * @param withArchive whether the sync session includes {@linkplain ReplicaEntry#isArchived archived} entries
  */
 public record CopyState(
         long lineage, long lineageSince, long horizon, int distance, boolean full, int entries, boolean withArchive) {
@@ -18,7 +18,7 @@ public record CopyState(
     /** The distance of a node that expects no entries from anywhere. More hops than an overlay of 1,000 nodes has. */
     public static final int FAR = 8;
 
-    /** Takes numbers that make no sense for the ones from which nothing follows. */
+    /** Replaces invalid numbers by neutral ones. */
     public CopyState {
         lineageSince = ReplicaFrame.time(lineageSince);
         horizon = ReplicaFrame.time(horizon);
@@ -26,7 +26,7 @@ public record CopyState(
         entries = Math.max(0, entries);
     }
 
-    /** Whether it has completed its first synchronization, and lacks nothing for want of room. */
+    /** Whether it has completed its first synchronization, and has refused nothing for lack of capacity. */
     boolean isSynchronized() {
         return distance == 0;
     }

@@ -6,7 +6,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a replica, in a tree over the hashes of their keys. A node has 16 children, and an inner node holds
+ * A Merkle-style tree of the entries of a replica, over the hashes of their keys. A node has 16 children, and an inner
+ * node holds
  * the sum of the hashes below it. So a digest does not depend on the order in which entries were added or on where the
  * tree has split, and two trees can be compared at any prefix. The tree is also the only index of the entries. A leaf
  * is a sorted array of exactly the needed length, so the tree takes about 12 bytes for each entry.
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DigestTree {
 
-    /** The most entries of a leaf, and the most that are listed instead of summed up. */
+    /** Max entries of a leaf, and the most that are listed instead of summed up. */
     static final int MAX_LEAF = 32;
 
     /**
@@ -127,7 +128,7 @@ final class DigestTree {
         return (ReplicaEntry[]) node;
     }
 
-    /** Whether there is no room for another key with this hash: a leaf at the greatest depth cannot split. */
+    /** Whether another key with this hash does not fit: a leaf at the greatest depth cannot split. */
     boolean isFullAt(long keyHash) {
         return leafOf(keyHash).length >= MAX_LEAF && size(Prefix.ofHash(keyHash), true) >= MAX_LEAF;
     }
@@ -243,7 +244,7 @@ final class DigestTree {
         return allBefore || walk(scope, prefix, ByteString.EMPTY, visitor);
     }
 
-    /** A walk that starts after a place: a hash and a key. */
+    /** A walk that starts after a position: a hash and a key. */
     private record Walk(Prefix prefix, long start, ByteString after, Scope scope, Predicate<ReplicaEntry> visitor) {}
 
     /** Walks below one node. {@code bounded}: it contains the place to start after, so only a part of it is visited. */

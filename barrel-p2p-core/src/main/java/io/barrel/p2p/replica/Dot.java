@@ -7,14 +7,14 @@ import java.nio.ByteBuffer;
 
 /**
  * Which node wrote an entry, and when: the version of the entries of an {@link LwwMap}. As bytes,
- * {@code stamp:8 ‖ node}, it is ordered by stamp and then by the name of the node.
+ * {@code stamp:8 ‖ node}, it is ordered by timestamp and then by the name of the node.
  *
- * @param stamp a stamp of the {@link io.barrel.p2p.clock.HybridClock} of that node, not negative
+ * @param stamp a timestamp of the {@link io.barrel.p2p.clock.HybridClock} of that node, not negative
  * @param node the node that wrote the entry
  */
 record Dot(long stamp, NodeId node) {
 
-    /** @throws MalformedInputException if the stamp is negative */
+    /** @throws MalformedInputException if the timestamp is negative */
     Dot {
         if (stamp < 0) {
             throw new MalformedInputException("not a stamp: " + stamp);

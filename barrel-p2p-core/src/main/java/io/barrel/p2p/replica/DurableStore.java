@@ -12,15 +12,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of a replica that is kept on disk. Removals are archived and dropped later, instead of expiring; they
- * count against bounds of their own. Values are bounded in bytes.
+ * The entries of a durable replica. Removals are archived and dropped later, instead of expiring; they count against
+ * bounds of their own. Values are bounded in bytes.
  */
 final class DurableStore extends Store {
 
     /** The heap for an entry in the tree, without its bytes. */
     private static final int OBJECTS = 96;
 
-    /** An entry that grows by no more than this is accepted from other nodes without room: a run has begun or ended. */
+    /** An entry of a peer that grows by at most this is accepted beyond the limit: a job's run has begun or ended. */
     private static final int SMALL_GROWTH = 1_024;
 
     private final DurableRules rules;
@@ -37,13 +37,13 @@ final class DurableStore extends Store {
     /** Whether an archived one has come during the present sweep, which may have passed the entries that it ends. */
     private boolean clearArrived;
 
-    /** Whether any has come since the last sweep began, and whether the room that it frees is needed soon. */
+    /** Whether any has come since the last sweep began, and whether the capacity that it frees is needed soon. */
     private boolean cleared;
 
     private boolean clearFreesRoom;
     private long overflows;
 
-    /** Whether a sweep is at work. What it changes, the next start would change again. */
+    /** Whether a sweep is running. What it changes, the next start would change again. */
     private boolean sweeping;
 
     DurableStore(
@@ -71,7 +71,7 @@ final class DurableStore extends Store {
         return tombstones.count();
     }
 
-    /** How many entries of other nodes were refused for want of room. */
+    /** How many entries of other nodes were refused for lack of capacity. */
     long overflows() {
         return overflows;
     }
@@ -336,7 +336,7 @@ final class DurableStore extends Store {
         dueClears.clear();
     }
 
-    /** The disk gets the horizon first, so that it never lacks a tombstone that the horizon does not tell of. */
+    /** The horizon is written first, so that the disk never lacks a tombstone that the horizon does not cover. */
     private void drop(List<ReplicaEntry> removals) {
         if (history.raiseHorizon(
                 removals.stream().mapToLong(rules::changedAt).max().orElse(0))) {

@@ -3,7 +3,7 @@ package io.barrel.p2p.replica;
 import io.barrel.p2p.text.JsonLine;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the entries of a part as lines of an export, and reads them again. For one thread at a time. */
+/** Writes the entries of a replicated state as lines of an export, and reads them again. One thread at a time. */
 public interface EntryFormat {
 
     /** The field that marks the line of a removal. */
@@ -15,10 +15,10 @@ public interface EntryFormat {
     /** The field that has the version. */
     String VERSION = "version";
 
-    /** The name of the part. */
+    /** The name of the state. */
     String part();
 
-    /** The field that all lines of this part have, and no others. */
+    /** The field that all lines of this state have, and no others. */
     String field();
 
     /**

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The past of this node's copy of a durable replica, which decides whether it can be merged with another
+ * The history of this node's copy of a durable replica, which decides whether it can be merged with another
  * (docs/protocol.md, After a downtime). It is on disk as an entry without a key, if any other entry is. Times are in
  * milliseconds since 1970. On the loop.
  */
@@ -29,7 +29,7 @@ final class History {
     private long horizon;
     private long ranUntil;
 
-    /** When the first downtime since the last comparison began; 0 if there was none. */
+    /** When the first downtime since the last sync session began; 0 if there was none. */
     private long downSince;
 
     /** A synchronized peer got all that this copy had at that time. */
@@ -107,7 +107,7 @@ final class History {
         return changedAt != 0 && changedAt <= downSince && !unconfirmed;
     }
 
-    /** A comparison has completed, so this copy has the removals of another. */
+    /** A sync session has completed, so this copy has the removals of another. */
     void compared() {
         if (downSince != 0) {
             downSince = 0;
@@ -156,7 +156,7 @@ final class History {
         }
     }
 
-    /** Records that this node runs, if the last record is a minute old. */
+    /** Records that this node runs, if the last checkpoint is a minute old. */
     void running() {
         if (Math.abs(wallMillis.getAsLong() - ranUntil) >= RECORD_MILLIS) {
             save();

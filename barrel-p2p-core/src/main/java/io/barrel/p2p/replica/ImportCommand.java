@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Imports entries into a part, and records the outcome of each. */
+/** Imports entries into a state, and records the outcome of each. */
 public final class ImportCommand implements Command {
 
     private final EntryFormat format;
@@ -19,9 +19,9 @@ public final class ImportCommand implements Command {
     public enum Outcome {
         /** It was written and is broadcast. */
         IMPORTED,
-        /** The part has it already. */
+        /** The state has it already. */
         UNCHANGED,
-        /** The part has a later write or removal of its key. */
+        /** The state has a later write or removal of its key. */
         SUPERSEDED,
         /** It cannot be written. */
         REFUSED
@@ -35,7 +35,7 @@ public final class ImportCommand implements Command {
      */
     public record Result(Outcome outcome, String reason) {}
 
-    /** The part that takes the entries. */
+    /** The state that takes the entries. */
     @FunctionalInterface
     public interface Target {
 
@@ -66,7 +66,7 @@ public final class ImportCommand implements Command {
     }
 
     /**
-     * Carries it out. On the loop.
+     * Applies it. On the loop.
      *
      * @param isCleared whether a later removal of many keys covers an entry
      */
@@ -121,7 +121,7 @@ public final class ImportCommand implements Command {
                 : new Result(Outcome.REFUSED, "It cannot be written: " + answer.detail());
     }
 
-    /** What became of each entry, in their order, once it is answered. */
+    /** The outcome of each entry, in their order, once the command has completed. */
     public List<Result> results() {
         return results;
     }

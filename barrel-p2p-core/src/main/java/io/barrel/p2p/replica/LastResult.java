@@ -4,8 +4,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the last result of a function, for callers that ask for the same several times in a row: a part looks at each entry several
- * times while it takes it. Not safe for use by several threads.
+ * Memoizes the last result of a function: a replicated state decodes each entry several times in a row while it merges
+ * it. Not thread-safe.
  *
  * @param <T> the argument, which does not change
  * @param <R> the result, which depends on the argument only
@@ -16,7 +16,7 @@ public final class LastResult<T, R> {
     private @Nullable T last;
     private @Nullable R result;
 
-    /** Remembers nothing yet. What the function throws is never remembered. */
+    /** Creates it with an empty cache. Exceptions of the function are not cached. */
     public LastResult(Function<T, R> function) {
         this.function = function;
     }
@@ -31,7 +31,7 @@ public final class LastResult<T, R> {
         return known;
     }
 
-    /** The caller knows the result already. */
+    /** Caches a result that the caller has already. */
     public void know(T argument, R known) {
         last = argument;
         result = known;

@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What follows for the past of this node's copy when it meets others (docs/protocol.md, After a downtime). On the loop. */
+/** Detects a stale copy or a foreign lineage in peers' summaries (docs/protocol.md, After a downtime). On the loop. */
 final class Lineages {
 
     /** Two lineages that are older than this did not begin by the start of one cluster. */
@@ -38,7 +38,7 @@ final class Lineages {
         return setAside;
     }
 
-    /** A neighbour has told its state. */
+    /** A neighbour has sent its summary. */
     void met(NodeId neighbour, CopyState state) {
         if (history.isStaleBeside(state)) {
             staleBeside = staleBeside == null ? neighbour : staleBeside;
@@ -72,7 +72,7 @@ final class Lineages {
                 && history.isInDoubt(rules.changedAt(entry), rules.writer(entry).equals(ports.self()));
     }
 
-    /** A comparison is complete. Returns whether this copy now has all that the peer had. */
+    /** A sync session is complete. Returns whether this copy now has all that the peer had. */
     boolean completed(SyncSession session) {
         CopyState peer = session.peerState;
         int dropped = 0;
@@ -91,7 +91,7 @@ final class Lineages {
         if (peer == null || peer.isSynchronized()) {
             history.confirmed(session.startedWall);
         }
-        // The peer may have older versions of what was set aside, which the next comparison brings.
+        // The peer may have older versions of what was set aside, which the next sync session brings.
         return dropped == 0;
     }
 }

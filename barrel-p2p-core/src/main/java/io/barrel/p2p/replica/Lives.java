@@ -4,11 +4,11 @@ import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether entries that are bound to an incarnation of a member are still valid. Called on the loop. */
+/** Decides whether entries that are bound to an incarnation of a member are still valid. On the loop. */
 public final class Lives {
 
     /**
-     * How long entries are kept whose owner the roster does not know: it may hear of the member later than a part does.
+     * How long entries are kept whose owner is not in the roster: it may learn of the member later than a state does.
      */
     static final long GRACE_MILLIS = 60_000;
 
@@ -16,7 +16,7 @@ public final class Lives {
     private long own;
     private long bornMillis;
 
-    /** Creates it for a part that starts now. */
+    /** Creates it for a state that starts now. */
     public Lives(PartPorts ports) {
         this.ports = ports;
         this.own = ports.incarnation();
@@ -45,7 +45,7 @@ public final class Lives {
 
     /**
      * Whether two incarnations of a node count as the same. A node whose clock was corrected takes a new incarnation
-     * and keeps its entries. The roster may learn of that before or after a part, so both count meanwhile.
+     * and keeps its entries. The roster may learn of that before or after a state, so both count meanwhile.
      */
     public boolean isSame(long incarnation, long other) {
         HybridClock clock = ports.clock();
@@ -59,7 +59,7 @@ public final class Lives {
     }
 
     /**
-     * Whether an incarnation has ended for good: the member has a later one, or the roster has forgotten the member.
+     * Whether an incarnation has ended for good: the member has a later one, or the roster has removed the member.
      */
     public boolean isOver(NodeId member, long incarnation) {
         HybridClock clock = ports.clock();
@@ -67,7 +67,7 @@ public final class Lives {
         if (standing != null) {
             return clock.isLater(standing.incarnation(), incarnation);
         }
-        // If this part was created while the clock was ahead, the wait begins now.
+        // If this state was created while the clock was ahead, the wait begins now.
         long now = ports.wallMillis().getAsLong();
         bornMillis = Math.min(bornMillis, now);
         long knownSince = Math.max(bornMillis, HybridClock.millis(incarnation));

@@ -14,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A map that every node holds and may write. Of two writes of the same key the later one wins, by the
- * {@linkplain HybridClock hybrid clocks} of the writers, or by their names if the stamps are equal. An entry of another
- * node whose stamp is more than {@link ReplicaConfig#maxClockSkew} ahead is refused, before it can advance the clock of
+ * {@linkplain HybridClock hybrid clocks} of the writers, or by their names if the timestamps are equal. An entry of
+ * another
+ * node whose timestamp is more than {@link ReplicaConfig#maxClockSkew} ahead is refused, before it can advance the
+ * clock of
  * this node.
  *
  * <p>A removed key leaves a tombstone, so that a node that missed the removal does not bring the key back. It expires,
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LwwMap {
 
-    /** How many bits a stamp is shifted to become a date in the first days of 1970, the same on every node. */
+    /** How many bits a timestamp is shifted to become a date in the first days of 1970, the same on every node. */
     private static final int LONG_AGO = 12;
 
     private final NodeId self;
@@ -39,7 +41,7 @@ public final class LwwMap {
      *
      * @param config the configuration of the replica
      * @param self the name under which this node writes
-     * @param clock gives writes their stamps; its bound on skew applies
+     * @param clock gives writes their timestamps; its bound on skew applies
      * @param random as for {@link Replica}
      * @param effects as for {@link Replica}
      */
@@ -85,7 +87,7 @@ public final class LwwMap {
      * @param value at most {@link ReplicaEntry#MAX_VALUE} bytes
      * @param now monotonic time in milliseconds
      * @throws MalformedInputException if key or value exceeds its bounds
-     * @throws ReplicaFullException if the key is new and there is no room
+     * @throws ReplicaFullException if the key is new and the replica is full
      */
     public void put(ByteString key, ByteString value, long now) {
         if (key.isEmpty() || key.size() > ReplicaEntry.MAX_KEY) {
@@ -119,7 +121,7 @@ public final class LwwMap {
 
     /**
      * As {@link #remove}, but the removal is remembered and broadcast even if the key has no value here. Only
-     * for a durable map, which always has room for it.
+     * for a durable map, which always has capacity for it.
      */
     public void writeTombstone(ByteString key, long now) {
         write(key, null, now);
@@ -131,7 +133,8 @@ public final class LwwMap {
     }
 
     /**
-     * Gives new stamps to entries that were written while clocks were ahead, because other nodes would refuse them.
+     * Gives new timestamps to entries that were written while clocks were ahead, because other nodes would refuse
+     * them.
      * Entries of this node get the current time, in the order in which they were written. Entries of others become the
      * oldest of all, in the same order: if those nodes are alive, they write them again. Must be called when the clock
      * is right.

@@ -10,7 +10,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A part whose entries any node may write, in an {@link LwwMap}. Its subclass handles commands and changes. */
+/** A replicated state that any node may write, backed by an {@link LwwMap}. Subclasses handle commands and changes. */
 public abstract class LwwPart implements ReplicatedPart {
 
     private final String name;
@@ -18,7 +18,7 @@ public abstract class LwwPart implements ReplicatedPart {
     private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
 
     /**
-     * Creates an empty part. Its name includes the reserved prefix; the other parameters are those of {@link LwwMap}.
+     * Creates an empty state. Its name includes the reserved prefix; the other parameters are those of {@link LwwMap}.
      */
     protected LwwPart(
             String name,
@@ -32,7 +32,7 @@ public abstract class LwwPart implements ReplicatedPart {
         this.effects = effects;
     }
 
-    /** Creates an empty part with rules for its entries, which is kept on disk. */
+    /** Creates an empty state with rules for its entries, which is kept on disk. */
     protected LwwPart(
             String name,
             ReplicaConfig config,
@@ -45,7 +45,7 @@ public abstract class LwwPart implements ReplicatedPart {
         this.effects = effects;
     }
 
-    /** Carries out a command for this part; changes entries only by {@link #write}. */
+    /** Applies a command; changes entries only by {@link #write}. */
     protected abstract Answer carryOut(Command command, long now);
 
     /**

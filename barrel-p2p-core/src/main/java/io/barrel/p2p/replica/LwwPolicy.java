@@ -8,7 +8,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Which entries of other nodes an {@link LwwMap} accepts. Their stamps advance the clock of this node, unless they are
+ * Which entries of other nodes an {@link LwwMap} accepts. Their timestamps advance the clock of this node, unless they
+ * are
  * too far ahead.
  */
 final class LwwPolicy implements ReplicaPolicy {
@@ -72,7 +73,7 @@ final class LwwPolicy implements ReplicaPolicy {
 
     /**
      * Whether every running node has had time to learn of a tombstone. Takes the time from the hybrid clock, which is
-     * never behind a stamp it has seen: so a wall clock that is behind does not keep tombstones for longer.
+     * never behind a timestamp it has seen: so a wall clock that is behind does not keep tombstones for longer.
      */
     boolean isOld(ReplicaEntry tombstone) {
 

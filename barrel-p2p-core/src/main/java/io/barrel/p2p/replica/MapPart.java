@@ -5,7 +5,7 @@ import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.wire.NodeId;
 import java.util.random.RandomGenerator;
 
-/** A replicated map as a part of a node. */
+/** A plain last-writer-wins map as a replicated state. */
 public final class MapPart extends LwwPart {
 
     /** The beginning of the name of a map's part. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What the neighbours of a node have told about their copies of a durable replica. On the loop. */
+/** The latest summary and sync progress of each neighbour, for one durable replica. On the loop. */
 final class Neighbours {
 
     private final Map<NodeId, Neighbour> all = new LinkedHashMap<>();
@@ -15,17 +15,17 @@ final class Neighbours {
 
         boolean heard;
 
-        /** What it told last; null if it has told nothing. */
+        /** Its latest summary; null if it has sent none. */
         @Nullable
         CopyState state;
 
-        /** Its distance when the last complete comparison with it began; -1 if there was none. */
+        /** Its distance when the last complete sync session with it began; -1 if there was none. */
         int comparedAt = -1;
 
-        /** When that comparison began, in milliseconds of the monotonic clock. */
+        /** When that sync session began, in milliseconds of the monotonic clock. */
         long comparedSince;
 
-        /** A node of the last release tells nothing, and counts as synchronized. */
+        /** A node of the last release sends no summary, and counts as synchronized. */
         int distance() {
             return state == null ? 0 : state.distance();
         }
@@ -56,7 +56,7 @@ final class Neighbours {
         }
     }
 
-    /** A comparison is complete that began at that time, when the neighbour had that distance. */
+    /** A sync session is complete that began at that time, when the neighbour had that distance. */
     void compared(NodeId node, int distance, long startedAt) {
         Neighbour neighbour = all.get(node);
         if (neighbour != null) {
@@ -65,7 +65,7 @@ final class Neighbours {
         }
     }
 
-    /** What they have told until now may be out of date. */
+    /** Marks their summaries as possibly out of date. */
     void doubt() {
         for (Neighbour neighbour : all.values()) {
             neighbour.heard = false;
@@ -81,7 +81,7 @@ final class Neighbours {
 
     /**
      * Over how many hops entries may still reach this node: from a synchronized node, or from one that its neighbour has
-     * not compared itself with. Without such a node the distances of all count up to {@link CopyState#FAR}.
+     * not synced with. Without such a node the distances of all count up to {@link CopyState#FAR}.
      */
     int distance() {
         int nearest = CopyState.FAR;
@@ -91,13 +91,13 @@ final class Neighbours {
         return nearest;
     }
 
-    /** Whether this node has compared itself with each of them when that one expected no more entries. */
+    /** Whether this node has synced with each of them when that one expected no more entries. */
     boolean areExhausted() {
         return all.values().stream()
                 .allMatch(neighbour -> neighbour.comparedAt == CopyState.FAR && neighbour.distance() == CopyState.FAR);
     }
 
-    /** Whether the last complete comparison with each of them began at that time or later. */
+    /** Whether the last complete sync session with each of them began at that time or later. */
     boolean areComparedSince(long time) {
         return all.values().stream().allMatch(neighbour -> neighbour.comparedSince >= time);
     }
@@ -106,12 +106,12 @@ final class Neighbours {
         return all.values().stream().anyMatch(neighbour -> neighbour.heard && neighbour.distance() == 0);
     }
 
-    /** Whether each of them has told that it is not synchronized. */
+    /** Whether each of them has reported that it is not synchronized. */
     boolean isNoneSynchronized() {
         return all.values().stream().allMatch(neighbour -> neighbour.heard && neighbour.distance() != 0);
     }
 
-    /** The most entries that one of them has. */
+    /** The largest entry count among them. */
     int mostEntries() {
         int most = 0;
         for (Neighbour neighbour : all.values()) {

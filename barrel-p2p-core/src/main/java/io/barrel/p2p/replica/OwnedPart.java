@@ -13,9 +13,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A part in which each member writes entries about itself, bound to its incarnation. If another node has a different
- * entry of this node, this node writes its own again, with a later stamp. The subclass decides what an entry means, and
- * whether it counts while its owner is suspected or gone.
+ * A single-writer replicated state: each member writes entries about itself, bound to its incarnation. If another node
+ * has a different entry of this node, this node refutes it by writing its own again, with a later timestamp. The
+ * subclass decides what an entry means, and whether it counts while its owner is suspected or gone.
  *
  * <p>Not safe for use by several threads, and not re-entrant: its effects must not call
  * {@link #handle}.
@@ -37,7 +37,7 @@ public abstract class OwnedPart implements ReplicatedPart {
 
     private long now;
 
-    /** Creates an empty part. Its name includes the reserved prefix. */
+    /** Creates an empty state. Its name includes the reserved prefix. */
     protected OwnedPart(
             String name,
             ReplicaConfig config,
@@ -51,13 +51,13 @@ public abstract class OwnedPart implements ReplicatedPart {
         this.replica = new Replica(config, policy, ports.random(), effects.nested(this::carryOut));
     }
 
-    /** Carries out a command for this part. */
+    /** Applies a command. */
     protected abstract Answer carryOut(Command command);
 
     /**
      * Checks the form of an entry of another node.
      *
-     * @throws MalformedInputException if it cannot be an entry of this part
+     * @throws MalformedInputException if it cannot be an entry of this state
      */
     protected abstract void check(OwnedEntry entry);
 
@@ -93,7 +93,7 @@ public abstract class OwnedPart implements ReplicatedPart {
         replica.handle(new ReplicaInput.Put(encoded), now);
     }
 
-    /** Whether there is room for an entry of this node about a subject. */
+    /** Whether there is capacity for an entry of this node about a subject. */
     protected final boolean hasRoomFor(String subject) {
         return replica.hasRoomFor(OwnedEntry.key(subject, ports.self()));
     }
@@ -109,12 +109,12 @@ public abstract class OwnedPart implements ReplicatedPart {
         return now;
     }
 
-    /** What this part may use of its node. */
+    /** What this state may use of its node. */
     protected final PartPorts ports() {
         return ports;
     }
 
-    /** Asks the node for an action. */
+    /** Emits an output. */
     protected final void want(PartOutput output) {
         effects.emit(output);
     }
@@ -134,7 +134,7 @@ public abstract class OwnedPart implements ReplicatedPart {
 
     /**
      * Whether an entry belongs to an incarnation of its owner. A node whose clock was corrected takes a new incarnation
-     * and keeps its entries. The roster may learn of that before or after this part, so both count meanwhile. After a
+     * and keeps its entries. The roster may learn of that before or after this state, so both count meanwhile. After a
      * restart of the owner, the next sweep removes its old entries.
      */
     protected final boolean isOfLife(OwnedEntry entry, long life) {
@@ -146,7 +146,7 @@ public abstract class OwnedPart implements ReplicatedPart {
         return replica.digest();
     }
 
-    /** How many comparisons with other nodes were completed. */
+    /** How many sync sessions with other nodes were completed. */
     protected final long compared() {
         return replica.sessionsCompleted();
     }
@@ -243,7 +243,7 @@ public abstract class OwnedPart implements ReplicatedPart {
         }
     }
 
-    /** Another node has a different entry of this node: writes a later one. */
+    /** Refutes a different entry of this node that another node has, by writing a later one. */
     private void contradict(OwnedEntry said) {
         ports.clock().observe(said.stamp());
         if (said.incarnation() > lives.own()) {

@@ -20,10 +20,10 @@ final class OwnedPolicy implements ReplicaPolicy {
     private final Consumer<OwnedEntry> form;
 
     /**
-     * Creates the policy of a part.
+     * Creates the policy of a state.
      *
-     * @param decoded decodes entries for the part
-     * @param form throws {@link MalformedInputException} if the part cannot have such an entry
+     * @param decoded decodes entries for the state
+     * @param form throws {@link MalformedInputException} if the state cannot have such an entry
      */
     OwnedPolicy(
             PartPorts ports,

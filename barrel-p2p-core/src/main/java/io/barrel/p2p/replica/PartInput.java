@@ -20,7 +20,7 @@ public sealed interface PartInput
                 PartInput.Leaving,
                 PartInput.KeepTombstones {
 
-    /** This node asks for a change. Leads to one {@link PartOutput.Answered}, before the call returns. */
+    /** A command to apply. Leads to one {@link PartOutput.Answered}, before the call returns. */
     record Told(Command command) implements PartInput {}
 
     /** The state of a member has changed: it is alive, suspected, gone, or no longer revoked. */
@@ -36,7 +36,7 @@ public sealed interface PartInput
     /** Whether to remember removed entries for longer, because a member is away that may bring them back. */
     record KeepTombstones(boolean keep) implements PartInput {}
 
-    /** Another part of this node has something to tell. */
+    /** A notice from another replicated state of this node. */
     record Notified(PartNotice notice) implements PartInput {}
 
     /** The time of {@link PartOutput.Wake} has come. */

@@ -6,19 +6,19 @@ import java.util.concurrent.CompletableFuture;
 public interface PartPort {
 
     /**
-     * Gives a command to a part.
+     * Submits a command to its replicated state.
      *
-     * @return its answer; always completes, with {@link IllegalStateException} if too many commands are under way, or
-     *     too much memory is taken by what they bring, or the node stops
+     * @return its result; always completes, with {@link IllegalStateException} if too many commands are pending, or
+     * their data takes too much memory, or the node stops
      */
     CompletableFuture<Answer> tell(Command command);
 
     /**
-     * Waits for the disk. Commands are answered as soon as this node has carried them out. A caller that must know
-     * whether the change survives a power failure calls this afterwards.
+     * Waits for the disk. Commands complete as soon as this node has applied them. A caller that must know whether the
+     * change survives a power failure calls this afterwards.
      *
-     * @param part the name of a part
-     * @return completes when all changes of this part until now are on the disk of this node; at once if the part is
+     * @param part the name of a state
+     * @return completes when all changes of this state until now are on the disk of this node; at once if the state is
      *     not kept on disk. Fails with {@link io.barrel.p2p.store.StoreException} if they cannot be written now: the
      *     node tries again, and the caller may call this again; with {@link IllegalStateException} if the node stops
      */
@@ -27,7 +27,7 @@ public interface PartPort {
     }
 
     /**
-     * Waits until the durable parts are synchronized.
+     * Waits until the durable states are synchronized.
      *
      * @param timeoutMillis how long to wait; 0 for as long as it takes
      * @return completes with whether they are; fails with {@link IllegalStateException} if the node stops
@@ -37,7 +37,7 @@ public interface PartPort {
     }
 
     /**
-     * A part. Callers may only use what any thread may read.
+     * A state. Callers may only use what any thread may read.
      *
      * @throws IllegalArgumentException if there is no part with that name
      */

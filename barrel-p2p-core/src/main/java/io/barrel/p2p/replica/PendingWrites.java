@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes of each thread that the loop has not carried out yet, so that a thread reads its own writes without waiting
- * for them. Bounded by the limit on commands under way. Any thread.
+ * Provides read-your-writes: the writes of each thread that the loop has not applied yet, so that the thread sees them
+ * without waiting. Bounded by the limit on pending commands. Any thread.
  *
  * @param <K> the keys of a map or topic
  * @param <V> their values
@@ -23,7 +23,7 @@ public final class PendingWrites<K, V> {
     private record Scope(Thread thread, String name) {}
 
     /**
-     * A write that is under way.
+     * A write that is in progress.
      *
      * @param number counts the writes of its scope
      * @param value null if the key is removed
@@ -31,7 +31,7 @@ public final class PendingWrites<K, V> {
     public record Write<V>(long number, @Nullable V value) {}
 
     /**
-     * All writes of a thread to a map or topic that are under way.
+     * All writes of a thread to a map or topic that are in progress.
      *
      * @param clear whether all keys are removed before these writes
      */
@@ -60,7 +60,7 @@ public final class PendingWrites<K, V> {
             return count;
         }
 
-        /** The loop carries out writes in their order. Returns whether none is left. */
+        /** The loop applies writes in their order. Returns whether none is left. */
         synchronized boolean removeUpTo(long number) {
             if (clear != null && clear.number() <= number) {
                 clear = null;
@@ -82,7 +82,7 @@ public final class PendingWrites<K, V> {
     }
 
     /**
-     * Keeps a write of the calling thread pending until its command is answered.
+     * Keeps a write of the calling thread pending until its command has completed.
      *
      * @param key null if all keys are removed
      * @param value null for a removal
@@ -103,13 +103,13 @@ public final class PendingWrites<K, V> {
                 scope, (same, writes) -> writes == own && writes.removeUpTo(number[0]) ? null : writes));
     }
 
-    /** The last write of the calling thread that concerns a key; null if none is under way. */
+    /** The last write of the calling thread that concerns a key; null if none is in progress. */
     public @Nullable Write<V> get(String name, K key) {
         Writes<K, V> writes = own(name);
         return writes == null ? null : writes.get(key);
     }
 
-    /** The writes of the calling thread; null if none is under way. */
+    /** The writes of the calling thread; null if none is in progress. */
     public @Nullable Snapshot<K, V> snapshot(String name) {
         Writes<K, V> writes = own(name);
         return writes == null ? null : writes.snapshot();
@@ -119,7 +119,7 @@ public final class PendingWrites<K, V> {
         return scopes.isEmpty() ? null : scopes.get(new Scope(Thread.currentThread(), name));
     }
 
-    /** The node has started again: no write of its last run is under way. */
+    /** The node has started again: no write of its last run is in progress. */
     public void clear() {
         scopes.clear();
     }

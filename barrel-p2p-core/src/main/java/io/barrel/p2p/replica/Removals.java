@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Counts the tombstones of a replica that is in memory only, by the minute in which they were made. If they take more than a quarter
- * of its room, the oldest are forgotten earlier. On the loop.
+ * Limits the tombstones of an in-memory replica. It counts them by the minute of their creation; if they take more
+ * than a quarter of the capacity, the oldest are dropped early. On the loop.
  */
 final class Removals {
 
@@ -21,7 +21,7 @@ final class Removals {
         this.most = maxEntries / 4;
     }
 
-    /** Whether an entry is a removal to be forgotten earlier; counts it if not. */
+    /** Whether an entry is a tombstone to drop early; counts it if not. */
     boolean isTooMany(ReplicaEntry entry) {
         if (!entry.isTombstone()) {
             return false;
@@ -34,7 +34,7 @@ final class Removals {
         return false;
     }
 
-    /** All entries were counted. Decides which removals are forgotten earlier the next time. */
+    /** All entries were counted. Decides which tombstones the next sweep drops early. */
     void counted() {
         int surplus = byMinute.values().stream().mapToInt(Integer::intValue).sum() - most;
         forgottenBefore = 0;

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replica {
 
-    /** The most entries a replica holds; further keys are refused as {@link ReplicaPolicy.Refusal#FULL}. */
+    /** Max entries a replica holds; further keys are refused as {@link ReplicaPolicy.Refusal#FULL}. */
     public static final int MAX_ENTRIES = 1_000_000;
 
     private final Store store;
@@ -38,9 +38,9 @@ public final class Replica {
     /**
      * Creates an empty replica without neighbours.
      *
-     * @param config the period of anti-entropy; the policy decides on stamps and tombstones
+     * @param config the period of anti-entropy; the policy decides on timestamps and tombstones
      * @param policy decides on every entry of another node
-     * @param random chooses the neighbour to compare with, numbers of comparisons and jitter
+     * @param random chooses the neighbour to sync with, the ids of sessions and jitter
      * @param effects through which it acts
      */
     public Replica(
@@ -154,8 +154,8 @@ public final class Replica {
     }
 
     /**
-     * Whether a durable replica has what its cluster has. Notices a pause that has just ended, before any input tells of
-     * it.
+     * Whether a durable replica is in sync with its cluster. Detects a pause that has just ended, before any input
+     * reveals it.
      *
      * @param now monotonic time in milliseconds
      */
@@ -165,13 +165,13 @@ public final class Replica {
         return synchronizer.isSynchronized();
     }
 
-    /** A durable replica has discarded entries, and is not synchronized until it has compared itself again. */
+    /** A durable replica has discarded entries, and is not synchronized until it has synced again. */
     public void resynchronize() {
         durable().synchronizer().fallBehind();
         durable().synchronizer().settle();
     }
 
-    /** Whether the heap for the values of durable replicas has room for this node to write a value of that size. */
+    /** Whether the heap budget of durable replicas allows this node to write a value of that size. */
     public boolean fits(ByteString key, int valueBytes) {
         return durable().store().fits(key, valueBytes);
     }
@@ -203,7 +203,7 @@ public final class Replica {
         }
     }
 
-    /** Whether there is room for an entry with this key: the key exists, or the replica is not full. */
+    /** Whether an entry with this key fits: the key exists, or the replica is not full. */
     public boolean hasRoomFor(ByteString key) {
         return store.tree.get(key) != null || store.hasRoomAt(Hashes.ofKey(key));
     }
@@ -239,7 +239,7 @@ public final class Replica {
 
     /**
      * Merges entries without broadcasts or events: at the start, from disk, or because this node knows them itself. The
-     * policy is not asked. Entries that exceed a bound are left out.
+     * policy is skipped. Entries that exceed a bound are left out.
      */
     public void install(Collection<ReplicaEntry> entries) {
         store.install(entries);
@@ -256,27 +256,27 @@ public final class Replica {
         return store.remove(key);
     }
 
-    /** Comparisons this node began. */
+    /** Sync sessions that this node initiated. */
     public long sessionsStarted() {
         return antiEntropy.started();
     }
 
-    /** Comparisons that this node began and that are complete. */
+    /** Sync sessions that this node initiated and completed. */
     public long sessionsCompleted() {
         return antiEntropy.completed();
     }
 
-    /** Comparisons that this node began and that took too long. */
+    /** Sync sessions that this node initiated and that timed out. */
     public long sessionsTimedOut() {
         return antiEntropy.timedOut();
     }
 
-    /** Entries sent in comparisons, whichever node began them. */
+    /** Entries sent in sync sessions, whichever node began them. */
     public long entriesSent() {
         return antiEntropy.sent();
     }
 
-    /** Entries received in comparisons, whichever node began them. */
+    /** Entries received in sync sessions, whichever node began them. */
     public long entriesReceived() {
         return antiEntropy.received();
     }
@@ -286,7 +286,7 @@ public final class Replica {
         return store.refused();
     }
 
-    /** Messages and entries in them that were not asked for or are invalid; ignored. */
+    /** Unsolicited or invalid messages and entries, which were ignored. */
     public long unexpected() {
         return antiEntropy.unexpected();
     }

@@ -17,7 +17,7 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
     /** The longest key, in bytes. */
     public static final int MAX_KEY = 512;
 
-    /** The longest version, in bytes: a stamp, a counter and the longest node name. */
+    /** The longest version, in bytes: a timestamp, a counter and the longest node name. */
     public static final int MAX_VERSION = 267;
 
     /** The longest value, in bytes. */

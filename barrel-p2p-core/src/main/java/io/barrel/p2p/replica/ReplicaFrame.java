@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param replica the name of the replica, the same on every node; 1 to {@link #MAX_NAME} bytes of UTF-8
  * @param message the message
  * @param wallMillis the time of the sender's wall clock, in milliseconds since 1970; 0 if it is not stated
- * @param state what it tells of its copy; null if nothing
+ * @param state the summary of the sender's copy; null if there is none
  */
 public record ReplicaFrame(
         String replica,
@@ -39,12 +39,12 @@ public record ReplicaFrame(
         wallMillis = time(wallMillis);
     }
 
-    /** A time that another node has told; 0 if it makes no sense. */
+    /** Validates a time from another node; 0 if it is out of range. */
     static long time(long millis) {
         return millis < 0 || millis > MAX_WALL_MILLIS ? 0 : millis;
     }
 
-    /** A frame with the time, which tells nothing of the copy. */
+    /** A frame with the time, and without a summary. */
     public ReplicaFrame(String replica, ReplicaMessage message, long wallMillis) {
         this(replica, message, wallMillis, null);
     }

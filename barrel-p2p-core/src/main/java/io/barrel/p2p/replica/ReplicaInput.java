@@ -23,20 +23,20 @@ public sealed interface ReplicaInput
     /** A broadcast of another node arrived. */
     record Delta(NodeId origin, List<ReplicaEntry> entries) implements ReplicaInput, PartInput {}
 
-    /** A message of a peer arrived over its link, with what it tells of its copy. */
+    /** A message of a peer arrived over its link, with the summary of its copy. */
     record Received(
             NodeId from, ReplicaMessage message, @Nullable CopyState state) implements ReplicaInput, PartInput {
 
-        /** A message that tells nothing of the copy. */
+        /** A message without a summary. */
         public Received(NodeId from, ReplicaMessage message) {
             this(from, message, null);
         }
     }
 
-    /** A peer entered the active view: compare with it at once. */
+    /** A peer entered the active view: sync with it at once. */
     record NeighborUp(NodeId peer) implements ReplicaInput, PartInput {}
 
-    /** Compare with a linked peer next, whether or not it is a neighbour. */
+    /** Sync with a linked peer next, whether or not it is a neighbour. */
     record Consult(NodeId peer) implements ReplicaInput {}
 
     /** A peer left the active view. */

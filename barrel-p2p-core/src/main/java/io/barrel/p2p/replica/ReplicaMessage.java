@@ -4,12 +4,12 @@ import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.List;
 
 /**
- * The messages of two replicas that look for their differences and remove them (docs/protocol.md). One of them sends
- * requests, one at a time; the other answers each of them without keeping state. Lists must not be changed.
+ * The anti-entropy messages by which two replicas find and repair their differences (docs/protocol.md). One sends
+ * requests, one at a time; the other responds to each without keeping state. Lists must not be changed.
  */
 public sealed interface ReplicaMessage {
 
-    /** The number of the comparison, chosen at random by the node that asks; an answer repeats it. */
+    /** The id of the sync session, chosen at random by the initiator; a response repeats it. */
     long session();
 
     /** How many entries it contains. */
@@ -74,7 +74,7 @@ public sealed interface ReplicaMessage {
     /** Answers {@link Push}: the next one may be sent. */
     record Pushed(long session) implements ReplicaMessage {}
 
-    /** The last request of a node that stops: asks the receiver to store what it got in this comparison. */
+    /** The last request of a node that stops: asks the receiver to store what it got in this sync session. */
     record Flush(long session) implements ReplicaMessage {}
 
     /** Answers {@link Flush}. */
@@ -82,18 +82,18 @@ public sealed interface ReplicaMessage {
 
     /** What became of the entries that a node has handed over, from the worst to the best. */
     enum Receipt {
-        /** The peer has no room for them, or its disk fails. */
+        /** The peer has no capacity for them, or its disk fails. */
         REFUSED,
         /** The peer stops as well. */
         LEAVING,
-        /** The peer has them, but is of a release that does not tell more. */
+        /** The peer has them, but its release does not report more. */
         RECEIVED,
         /** They are on the disk of the peer, which stays. */
         STORED
     }
 
     /**
-     * An entry that the receiver sent was refused. Neither a request nor an answer; it is for the receiver's log.
+     * An entry that the receiver sent was refused. Neither a request nor a response; it is for the receiver's log.
      *
      * @param session without meaning
      * @param what what was refused, at most {@link #MAX_TEXT} characters
@@ -143,7 +143,7 @@ public sealed interface ReplicaMessage {
     record Range(Prefix prefix, List<Held> have) {}
 
     /**
-     * An entry that a node holds.
+     * Identifies an entry that a node holds, without its key and value.
      *
      * @param keyHash the hash of its key
      * @param entryHash the hash of the whole entry

@@ -43,14 +43,14 @@ public interface ReplicaPolicy {
 
     /**
      * How long a replica that is in memory only keeps a tombstone, and a durable one before it archives it: an hour, or
-     * the retention if that is shorter. All releases must agree on it, or their comparisons find differences.
+     * the retention if that is shorter. All releases must agree on it, or their sync sessions find differences.
      */
     static long activeMillis(ReplicaConfig config) {
         return Math.min(config.tombstoneRetention().toMillis(), 3_600_000);
     }
 
     /**
-     * Reads a stamp in a version, which may consist of any bytes a peer sent.
+     * Reads a timestamp in a version, which may consist of any bytes a peer sent.
      *
      * @param at the index of its first byte
      * @return the eight bytes from there, big-endian; 0 if there are fewer than eight
@@ -68,7 +68,7 @@ public interface ReplicaPolicy {
 
     /** Why an entry was refused; the lower-case name is the tag of the metric. */
     enum Refusal {
-        /** Its stamp is too far ahead of the clock of this node. */
+        /** Its timestamp is too far ahead of the clock of this node. */
         CLOCK_SKEW,
         /** It exceeds a bound on size or number. */
         TOO_LARGE,

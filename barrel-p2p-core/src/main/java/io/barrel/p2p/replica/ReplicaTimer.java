@@ -3,13 +3,13 @@ package io.barrel.p2p.replica;
 /** A timer of a replica, as a value. */
 public sealed interface ReplicaTimer {
 
-    /** Time to compare with a random neighbour. */
+    /** Time to sync with a random neighbour. */
     record AntiEntropy() implements ReplicaTimer {}
 
-    /** Time to pass on changes that came by anti-entropy: to compare with all neighbours. */
+    /** Time to propagate changes that came by anti-entropy: to sync with all neighbours. */
     record Spread() implements ReplicaTimer {}
 
-    /** Time to check whether the peer of a comparison still answers. */
+    /** Time to check whether the peer of a sync session still responds. */
     record SessionTimeout() implements ReplicaTimer {}
 
     /** Time to remove what has expired. */

@@ -14,20 +14,21 @@ public interface ReplicatedPart {
     String name();
 
     /**
-     * Handles an event, or ignores it if it does not concern this part.
+     * Handles an event, or ignores it if it does not concern this state.
      *
      * @param now the time, in milliseconds of a clock that never goes back
      */
     void handle(PartInput input, long now);
 
     /**
-     * The capability that another node must list in its session to know this part; null if every version knows it. The
-     * part is compared with such neighbours only.
+     * The capability that another node must list in its session to know this state; null if every version knows it.
+     * The
+     * state is synced with such neighbours only.
      */
     default @Nullable String capability() {
         return null;
     }
 
-    /** Whether a comparison with another node was completed: what is missing here is then missing there, too. */
+    /** Whether a sync session with another node has completed: what is missing here is then missing there, too. */
     boolean hasCompared();
 }

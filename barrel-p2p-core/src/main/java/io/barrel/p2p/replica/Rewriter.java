@@ -3,7 +3,7 @@ package io.barrel.p2p.replica;
 import io.barrel.p2p.machine.Effects;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 
-/** Has all entries written to disk again after they were lost there, in slices. */
+/** Writes all entries to disk again after they were lost there, in slices. */
 final class Rewriter {
 
     /** Time between two slices, in which the loop can do other work. */

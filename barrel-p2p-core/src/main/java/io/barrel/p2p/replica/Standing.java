@@ -1,12 +1,12 @@
 package io.barrel.p2p.replica;
 
 /**
- * What the roster knows about a member.
+ * The incarnation and liveness of a member, according to the roster.
  *
  * @param incarnation its latest incarnation
  * @param present whether it is alive or only suspected
  * @param suspected whether another node could not reach it and it has not refuted the suspicion yet
- * @param left whether it has left the cluster in order
+ * @param left whether it has left the cluster gracefully
  */
 public record Standing(long incarnation, boolean present, boolean suspected, boolean left) {
 

@@ -127,7 +127,7 @@ class Store {
         return before != null || hasRoomAt(entry.keyHash());
     }
 
-    /** Whether there is room for a new key with this hash. */
+    /** Whether there is capacity for a new key with this hash. */
     final boolean hasRoomAt(long keyHash) {
         return counted() < maxEntries && !tree.isFullAt(keyHash);
     }
@@ -141,7 +141,7 @@ class Store {
     void changed(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {}
 
     /**
-     * The archived removals that end an entry of another node, which comparisons do not show it otherwise.
+     * The archived removals that end an entry of another node, which sync sessions do not show it otherwise.
      *
      * @param byKey whether that node takes an old removal only if it has an entry with the same key
      */

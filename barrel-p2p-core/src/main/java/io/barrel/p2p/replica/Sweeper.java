@@ -5,7 +5,7 @@ import io.barrel.p2p.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Goes over the entries that may expire: once a minute, in slices, and only while there are such entries. */
+/** Scans the entries that may expire: once a minute, in slices, and only while there are such entries. */
 final class Sweeper {
 
     private static final long PERIOD_MILLIS = 60_000;
@@ -27,7 +27,7 @@ final class Sweeper {
     private DigestTree.Scope scope = DigestTree.Scope.EXPIRABLE;
     private boolean armed;
 
-    /** Whether the sweep that is under way, or for which the timer is set, is an urgent one. */
+    /** Whether the sweep that is in progress, or for which the timer is set, is an urgent one. */
     private boolean urgent;
 
     private long endedAt = -REST_MILLIS;

@@ -5,7 +5,7 @@ import io.barrel.p2p.wire.NodeId;
 /** An event that concerns the synchronization of a durable replica. Other replicas ignore it. */
 public sealed interface SyncInput extends ReplicaInput, PartInput {
 
-    /** The node has read its disk, and looks for its cluster from now on. */
+    /** The node has read its disk, and searches for its cluster from now on. */
     record Started() implements SyncInput {}
 
     /** All contacts were tried, and none led to a node that this one did not know. */

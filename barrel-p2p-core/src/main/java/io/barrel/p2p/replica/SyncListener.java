@@ -3,29 +3,29 @@ package io.barrel.p2p.replica;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the comparisons of a replica, and decides what they include. By default they include all that is not archived. */
+/** Observes the sync sessions of a replica, and decides what they include: by default all that is not archived. */
 interface SyncListener {
 
     /** For a replica that is not durable. */
     SyncListener NONE = new SyncListener() {};
 
-    /** What this node tells of its copy; null for nothing. */
+    /** The summary of this node's copy; null for none. */
     default @Nullable CopyState state(boolean withArchive) {
         return null;
     }
 
-    /** A message of a peer has arrived, with what it tells of its copy. */
+    /** A message of a peer has arrived, with the summary of its copy. */
     default void heard(NodeId peer, @Nullable CopyState state) {}
 
-    /** A comparison has brought entries that were new. */
+    /** A sync session has brought entries that were new. */
     default void progressed() {}
 
-    /** What a neighbour has told last; null if nothing. */
+    /** The latest summary of a neighbour; null if there is none. */
     default @Nullable CopyState stateOf(NodeId peer) {
         return null;
     }
 
-    /** Whether a comparison with a peer in that state is to include archived entries. */
+    /** Whether a sync session with a peer in that state is to include archived entries. */
     default boolean needsArchive(CopyState peer) {
         return false;
     }
@@ -35,17 +35,17 @@ interface SyncListener {
         return false;
     }
 
-    /** Whether a peer that has no room gets an entry all the same. */
+    /** Whether an entry frees capacity, so that it is sent even to a peer that is full. */
     default boolean freesRoom(ReplicaEntry entry) {
         return true;
     }
 
-    /** This node begins a comparison. */
+    /** This node begins a sync session. */
     default void began(SyncSession session) {}
 
-    /** A comparison that this node led is complete. */
+    /** A sync session that this node initiated is complete. */
     default void completed(SyncSession session) {}
 
-    /** A peer that stops has completed a comparison, and waits until this node has stored the result. */
+    /** A peer that stops has completed a sync session, and waits until this node has stored the result. */
     default void flushRequested(NodeId peer, long session, CopyState state) {}
 }

@@ -2,7 +2,7 @@ package io.barrel.p2p.replica;
 
 import io.barrel.p2p.wire.NodeId;
 
-/** What a durable replica tells about its synchronization. Its {@link SyncView} has changed already. */
+/** A notification about the synchronization of a durable replica. Its {@link SyncView} has changed already. */
 public sealed interface SyncNotice {
 
     /** It is in another phase. */

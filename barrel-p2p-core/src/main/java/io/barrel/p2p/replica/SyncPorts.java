@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * @param wallMillis milliseconds since 1970; may step
  * @param memory the heap for values, which all durable replicas of the node share
  * @param maxTombstones how many removals this replica keeps at most
- * @param arrivalTimeoutMillis how long a node that gets no answer waits before it relies on its own copy
+ * @param arrivalTimeoutMillis how long a node that gets no response waits before it relies on its own copy
  * @param hasNeighbours whether the overlay has an active peer, even one that does not know this replica
  * @param hasPeers whether the roster shows another member as alive or suspected
  */

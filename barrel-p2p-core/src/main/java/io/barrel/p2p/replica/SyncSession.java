@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A comparison that this node leads, and the circumstances that decide what follows from it. */
+/** One round of anti-entropy that this node initiates: its session, and the context for evaluating the result. */
 final class SyncSession {
 
     final Comparison comparison;
@@ -26,7 +26,7 @@ final class SyncSession {
 
     boolean answered;
 
-    /** What the peer told with its first answer; null if it tells nothing. */
+    /** The summary in the peer's first response; null if it sends none. */
     @Nullable
     CopyState peerState;
 

@@ -5,13 +5,13 @@ import io.barrel.p2p.memory.Budget;
 /** The state of a durable replica. The loop writes it; any thread may read it. */
 public final class SyncView {
 
-    /** How far the synchronization of a replica is, from the least to the most. */
+    /** The phase of the synchronization of a replica, in ascending order. */
     public enum Phase {
-        /** It has refused entries for want of heap. */
+        /** It has refused entries for lack of heap. */
         FULL,
         /** It is not synchronized, and has no neighbour. */
         WAITING,
-        /** It is not synchronized, and compares itself with its neighbours. */
+        /** It is not synchronized, and syncs with its neighbours. */
         SYNCHRONIZING,
         /** It has what its cluster has, as far as it can know. */
         SYNCHRONIZED
@@ -45,7 +45,7 @@ public final class SyncView {
         return entries;
     }
 
-    /** The most entries that a neighbour has reported while it is not synchronized; otherwise 0. */
+    /** The largest entry count that a neighbour has reported while it is not synchronized; otherwise 0. */
     public int expectedEntries() {
         return expectedEntries;
     }

@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether this node's copy of a durable replica can be relied on (docs/protocol.md, Synchronization). A copy is
- * <em>complete</em> from its first synchronization on, and tells that to its peers. A complete copy is <em>behind</em>
- * after a pause or a time without neighbours, until it is compared again. On the loop.
+ * <em>complete</em> from its first synchronization on, and reports that to its peers. A complete copy is
+ * <em>behind</em> after a pause or a time without neighbours, until it has synced again. On the loop.
  */
 final class Synchronizer implements SyncListener {
 
-    /** How often a copy that is not synchronized compares itself with its neighbours, and checks its timeouts. */
+    /** How often a copy that is not synchronized syncs with its neighbours, and checks its timeouts. */
     private static final long POLL_MILLIS = 250;
 
     /** How often a synchronized copy with entries and neighbours shows that the loop runs. */
@@ -30,8 +30,8 @@ final class Synchronizer implements SyncListener {
     private static final long CONTACTS_MILLIS = 4_000;
 
     /**
-     * How long a copy that is not synchronized waits for an answer before it compares again: a request is lost when its
-     * link is replaced, as after a pause. It doubles each time, so that a slow peer can still answer.
+     * How long an unsynchronized copy waits for a response before it retries: a request is lost when its link is
+     * replaced, as after a pause. It doubles each time, so that a slow peer can still respond.
      */
     private static final long FIRST_PATIENCE_MILLIS = 1_000;
 
@@ -56,7 +56,7 @@ final class Synchronizer implements SyncListener {
     /** Whether the monotonic clock has shown that pause: then peers must not synchronize from this copy. */
     private boolean stalled;
 
-    /** Whether it has refused entries for want of room, and has had none since. */
+    /** Whether it has refused entries for lack of capacity, and has had none since. */
     private boolean full;
 
     /** Whether its contacts refuse this node before its first synchronization: then no timeout applies. */
@@ -65,10 +65,10 @@ final class Synchronizer implements SyncListener {
     private boolean contactsTried;
     private long overflows;
 
-    /** The most entries that a synchronized peer has reported since this copy was complete last. */
+    /** The largest entry count that a synchronized peer has reported since this copy was last complete. */
     private int offered;
 
-    /** Counts the events after which comparisons that are under way prove nothing. */
+    /** Counts the events after which sync sessions that are in progress prove nothing. */
     private long epoch;
 
     private long now;
@@ -107,7 +107,7 @@ final class Synchronizer implements SyncListener {
         return complete && !behind && !lineages.isStale();
     }
 
-    /** Takes the time of an input, before it is handled. */
+    /** Advances the time before an input is handled, and detects pauses. */
     void at(long when) {
         long wallNow = ports.wallMillis().getAsLong();
         boolean beating = period != 0 && period <= HEARTBEAT_MILLIS;
@@ -249,7 +249,7 @@ final class Synchronizer implements SyncListener {
         history.found(random);
     }
 
-    /** Draws the consequences of an input, and publishes the state. */
+    /** Updates the phase after an input, and publishes the view. */
     void settle() {
         noteOverflow();
         // A contact that is known as a member is not dialled, and may just have joined a neighbour.
@@ -402,7 +402,7 @@ final class Synchronizer implements SyncListener {
                 && state.isSynchronized()
                 && !history.isStaleBeside(state)
                 && !neighbours.isAnySynchronized()) {
-            // The comparison that the peer has led is as good as one of this node.
+            // The sync session that the peer initiated is as good as one of this node.
             history.compared();
             history.inherit(state);
             becomeSynchronized();

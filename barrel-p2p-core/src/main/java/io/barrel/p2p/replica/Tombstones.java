@@ -18,7 +18,7 @@ final class Tombstones {
     /** When a bound is exceeded, removals are dropped until this share of it is left. */
     private static final double REFILL = 0.9;
 
-    /** How many removals are looked at to find the oldest. The tree is ordered by hash, so the first are a sample. */
+    /** How many removals are sampled to find the oldest. The tree is ordered by hash, so the first are a sample. */
     private static final int SAMPLE = 1_024;
 
     /** For this long after a start none is dropped by its age: after a stop of all nodes, others may start later. */

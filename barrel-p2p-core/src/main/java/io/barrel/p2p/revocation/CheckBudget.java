@@ -6,30 +6,29 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how many signatures are checked for one sender: a number at once, and a number each second. So forged revocations
- * cannot keep the loop busy for longer, or use up the share of other senders. What exceeds the limit is refused and comes
- * again by anti-entropy.
+ * A token bucket for each sender that limits signature checks, so that forged revocations can neither keep the loop
+ * busy nor use up the tokens of other senders. What exceeds the limit is refused and arrives again by anti-entropy.
  */
 final class CheckBudget {
 
-    /** At once: checking this many takes 65 ms, as measured. */
+    /** The burst: checking this many takes 65 ms, as measured. */
     static final int BURST = 512;
 
     /** Each second; about one percent of the time of the loop. */
     static final int PER_SECOND = 64;
 
-    /** Senders with a share of their own. Beyond that the oldest is forgotten, and has a full share when it sends again. */
+    /** Senders with their own bucket. Beyond that the oldest is evicted, and starts with a full bucket again. */
     private static final int MAX_SENDERS = 64;
 
     private static final int MILLIS = 1_000;
 
     private final Map<String, Share> shares = new LinkedHashMap<>();
 
-    /** What is left of a share, in thousandths, at a point in time. */
+    /** The tokens left in a bucket, in thousandths, at a point in time. */
     private record Share(long left, long at) {}
 
     /**
-     * Uses one check.
+     * Takes one token.
      *
      * @param sender the peer whose link it came over; null for a broadcast, of which that is not known
      * @return whether one was left

@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A revocation, and what only this node knows of it.
+ * A revocation with the local state that this node stores for it.
  *
  * @param signed the revocation, whose signature is valid
  * @param local whether this node issued it, with the key it had then

@@ -42,7 +42,7 @@ public final class RevocationBook implements Revoked {
     private record Bars(Set<NodeId> nodes, Set<String> keys, int inForce) {}
 
     /**
-     * A book without revocations.
+     * Creates an empty registry.
      *
      * @param self this node
      * @param cluster the name of the cluster, for which revocations are signed

@@ -38,7 +38,7 @@ public final class RevocationFileCodec {
 
     private RevocationFileCodec() {}
 
-    /** Encodes a book. */
+    /** Encodes a registry. */
     public static byte[] encode(RevocationBook book) {
         RevocationProto.RevocationFile.Builder to =
                 RevocationProto.RevocationFile.newBuilder().setCluster(book.cluster());
@@ -60,7 +60,7 @@ public final class RevocationFileCodec {
     }
 
     /**
-     * Reads a file into an empty book.
+     * Reads a file into an empty registry.
      *
      * @throws MalformedInputException if the file is damaged, or belongs to another cluster
      */

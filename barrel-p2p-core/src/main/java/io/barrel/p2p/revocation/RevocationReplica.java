@@ -20,15 +20,15 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads revocations (docs/protocol.md, Revocation): a replica of those that count on this node, from which none is
- * removed. A revocation is in the book of the node before anyone is told of it.
+ * Replicates revocations (docs/protocol.md, Revocation): a grow-only replica of those that this node honours. A
+ * revocation is in the node's registry before any event or broadcast reports it.
  *
  * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not call
  * {@link #handle}.
  */
 public final class RevocationReplica implements ReplicatedPart {
 
-    /** Its name as a part of a node. */
+    /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:revocations";
 
     private final RevocationBook book;
@@ -40,7 +40,7 @@ public final class RevocationReplica implements ReplicatedPart {
     private long now;
 
     /**
-     * A replica with the revocations of the book.
+     * Creates a replica with the revocations of the registry.
      *
      * @param book gets new revocations
      * @param config parameters of anti-entropy

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The revocations of a node that may be started and stopped. Any thread. */
+/** Implements {@link Revocations}, across restarts of the node. Any thread. */
 public final class RevocationsClient implements Revocations, Capability {
 
     private final Supplier<Optional<? extends Revocations>> running;

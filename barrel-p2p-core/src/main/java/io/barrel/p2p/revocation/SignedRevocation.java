@@ -31,7 +31,7 @@ record SignedRevocation(
         long issuedAt,
         ByteString signature) {
 
-    /** The most keys. */
+    /** The maximum number of keys. */
     static final int MAX_KEYS = 32;
 
     /** The end of the year 9999, so that it can be written as a time of day. */

@@ -45,7 +45,7 @@ record MemberEntry(
         return new MemberEntry(node, incarnation, refutation, newStatus, address, metadata, now, by, why, version);
     }
 
-    /** The same as if it had been said at another time. */
+    /** A copy with another time. */
     MemberEntry saidAt(long wallMillis) {
         return with(status, wallMillis, accuser, reason);
     }
@@ -65,7 +65,7 @@ record MemberEntry(
         return reason;
     }
 
-    /** Whether an accusation is out of date for this entry: the member has refuted it since, or is dead or left already. */
+    /** Whether this entry supersedes an accusation: the member has refuted it since, or is dead or left already. */
     boolean answers(MemberEntry accusation) {
         if (incarnation != accusation.incarnation) {
             return incarnation > accusation.incarnation;

@@ -72,7 +72,7 @@ final class MemberStore {
     }
 
     /**
-     * Stores what this node says or concludes, if it wins over the present entry. The policy is not asked, because a node
+     * Stores an entry that this node wrote, if it wins over the present one. The policy is skipped, because a node
      * must accept its own entries even after its wall clock was set back.
      */
     void conclude(MemberEntry member, long now) {

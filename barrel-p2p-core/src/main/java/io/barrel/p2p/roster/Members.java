@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application sees of each member. That is the entry in the replica, with two exceptions that only this node knows
- * of: an open suspicion that is unfounded, and a member that is presumed gone while this node reaches no other node at all.
- * Publishes an event for each change.
+ * Maintains the members as the application sees them, and publishes an event for each change. A member's state is its
+ * entry in the replica, unless a local override applies: for an open suspicion that is unfounded, or for a member that
+ * is presumed dead while this node is isolated.
  */
 final class Members {
 
@@ -43,14 +43,14 @@ final class Members {
         this.outputs = outputs;
     }
 
-    /** Shows another state of a member than the replica has, until {@link #believeReplica}. */
+    /** Overrides the replica's state of a member, until {@link #believeReplica}. */
     void believe(MemberEntry belief) {
         ReplicaEntry entry = RosterCodec.encode(belief);
         beliefs.put(belief.node(), entry);
         show(belief.node(), entry);
     }
 
-    /** Shows the state that the replica has. */
+    /** Removes the override, so that the replica's state is visible. */
     void believeReplica(NodeId node, @Nullable ReplicaEntry held) {
         if (beliefs.remove(node) != null) {
             show(node, held);
@@ -65,7 +65,7 @@ final class Members {
         }
     }
 
-    /** Whether the entry in the replica is newer than the state that is shown instead of it. */
+    /** Whether the entry in the replica is newer than its override. */
     boolean isOutlivedBy(MemberEntry held) {
         MemberEntry belief = belief(held.node());
         return belief != null
@@ -75,7 +75,7 @@ final class Members {
                         || held.status() == MemberStatus.LEFT);
     }
 
-    /** The state that is shown instead of the one in the replica; null if there is none. */
+    /** The override of a member; null if there is none. */
     @Nullable
     MemberEntry belief(NodeId node) {
         ReplicaEntry belief = beliefs.get(node);
@@ -136,7 +136,7 @@ final class Members {
         return shown == null ? null : RosterCodec.status(shown);
     }
 
-    /** Updates what is shown of a member from the replica, or from the state shown instead of it, and publishes what changed. */
+    /** Updates the visible state of a member from its override or the replica, and publishes what changed. */
     void show(NodeId node, @Nullable ReplicaEntry held) {
         ReplicaEntry before = view.get(node);
         if (held == null) {

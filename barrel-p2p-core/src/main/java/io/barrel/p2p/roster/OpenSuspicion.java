@@ -75,7 +75,7 @@ final class OpenSuspicion {
         return since;
     }
 
-    /** This process did not run for a while, so objections of other nodes may wait to be read. */
+    /** This process was paused, so refutations and vouches may be waiting to be read. */
     void extend(long millis) {
         extension += millis;
     }

@@ -3,7 +3,7 @@ package io.barrel.p2p.roster;
 import io.barrel.p2p.wire.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
-/** The entry of this node about itself, and its refutations of what other nodes say about it. */
+/** The roster entry of this node, and its refutations of other nodes' entries about it. */
 final class OwnEntry {
 
     private final RosterSelf self;
@@ -83,7 +83,7 @@ final class OwnEntry {
     /**
      * Refutes an entry about this node by a greater one; false if that is not necessary.
      *
-     * @param heard an entry of another node, or of this node itself
+     * @param heard an entry from another node, or from this node itself
      */
     boolean contradict(MemberEntry heard) {
         boolean earlier = heard.incarnation() < incarnation

@@ -4,8 +4,8 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whether this node is in the cluster, and what it tells the others about itself: it writes its {@link OwnEntry} when it
- * joins, moves or leaves, and when others say something else about it.
+ * The membership of this node in the roster: writes its {@link OwnEntry} when it joins, changes its address or leaves,
+ * and to refute other nodes' entries about it.
  */
 final class OwnMembership {
 
@@ -85,7 +85,7 @@ final class OwnMembership {
         }
     }
 
-    /** Refutes an entry about this node, unless it is what this node says itself. */
+    /** Refutes an entry about this node, unless it equals the local one. */
     void heard(MemberEntry said, long now) {
         if (joined && own.contradict(said)) {
             write(now);

@@ -1,10 +1,9 @@
 package io.barrel.p2p.roster;
 
 /**
- * Notices that this process did not run for a while, because of a stop signal, a long garbage collection or a sleeping
- * machine. Then the process itself is the reason for lost links, and not its peers. After Dadgar, Phillips and Currey,
- * "Lifeguard: Local Health Awareness for More Accurate Failure Detection", DSN 2018, reduced to what a monotonic clock can
- * tell.
+ * Detects that this process was paused, by a stop signal, a long garbage collection or a sleeping machine. Then the
+ * process itself is the reason for lost links, and not its peers. After Dadgar, Phillips and Currey, "Lifeguard: Local
+ * Health Awareness for More Accurate Failure Detection", DSN 2018, reduced to what a monotonic clock can detect.
  */
 final class PauseGuard {
 

@@ -10,12 +10,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Dials members to find out whether they are alive: one after the other those in doubt and a random one in each period, and
- * others for a {@link Survey}.
+ * Probes members by dialling them: one at a time those that may have failed and a random one in each period, and
+ * others concurrently for a {@link Survey}.
  */
 final class Probing {
 
-    /** How many members in doubt may wait to be dialled. */
+    /** Max members that wait for a probe. */
     static final int BOUND = 1_024;
 
     private final RosterContext context;
@@ -25,11 +25,11 @@ final class Probing {
     private @Nullable NodeId turn;
 
     /**
-     * A member that is dialled.
+     * A probe in progress.
      *
      * @param node the member
-     * @param incarnation the incarnation that was in doubt
-     * @param reason the reason of the doubt
+     * @param incarnation the incarnation that is probed
+     * @param reason the reason for the suspicion, if the probe fails
      */
     record Probe(NodeId node, long incarnation, SuspicionReason reason) {}
 
@@ -38,7 +38,7 @@ final class Probing {
         this.members = members;
     }
 
-    /** The member may be gone, or this node may have been cut off: dials it before it is accused. */
+    /** The member may be dead, or this node may have been isolated: probes it before it is accused. */
     void doubt(NodeId node, SuspicionReason why) {
         if (doubted.size() < BOUND) {
             doubted.putIfAbsent(node, why);

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What the parts of the roster machine share.
+ * What the classes of the roster machine share.
  *
  * @param self this node
  * @param config the parameters

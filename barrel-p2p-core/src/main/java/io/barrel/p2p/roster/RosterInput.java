@@ -11,7 +11,7 @@ public sealed interface RosterInput {
     /** This node starts, or joins again after it left. */
     record Start() implements RosterInput {}
 
-    /** This node leaves on request, and tells the others. */
+    /** This node leaves on request, and announces that. */
     record Leave() implements RosterInput {}
 
     /** A broadcast of another node to the roster's topic arrived. */

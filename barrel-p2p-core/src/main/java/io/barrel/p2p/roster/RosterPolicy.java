@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Decides which entries of other nodes the roster accepts, and which members it removes. */
 final class RosterPolicy implements ReplicaPolicy {
 
-    /** The most members. */
+    /** Max members. */
     static final int MAX_MEMBERS = 65_536;
 
     private final LongSupplier wallMillis;
@@ -97,7 +97,7 @@ final class RosterPolicy implements ReplicaPolicy {
         return mayExpire(entry) && isOld(RosterCodec.decode(entry));
     }
 
-    /** Whether something was said so long ago that a member that died then is forgotten. */
+    /** Whether an entry is older than the retention of dead members. */
     boolean isOld(MemberEntry member) {
         return wallMillis.getAsLong() - member.since() > retentionMillis;
     }

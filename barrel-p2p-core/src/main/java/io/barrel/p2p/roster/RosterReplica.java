@@ -94,7 +94,7 @@ public final class RosterReplica {
         return context.view();
     }
 
-    /** What the roster says of a member; null if it does not know it. */
+    /** The liveness of a member; null if it is unknown. */
     public @Nullable Standing standing(NodeId node) {
         return context.view().standing(node);
     }
@@ -104,7 +104,7 @@ public final class RosterReplica {
         return store.digest();
     }
 
-    /** Whether a comparison with another node was completed. */
+    /** Whether a sync session with another node was completed. */
     public boolean hasCompared() {
         return store.hasCompared();
     }
@@ -233,7 +233,7 @@ public final class RosterReplica {
         }
     }
 
-    /** Probes the members presumed gone while this node was cut off, before they are accused or shown alive again. */
+    /** Probes the members presumed dead while this node was isolated, before they are accused or shown alive again. */
     private void probePresumedGone() {
         members.presumedGone().forEach(node -> probing.doubt(node, SuspicionReason.LINK_LOST));
     }
@@ -292,7 +292,7 @@ public final class RosterReplica {
                 effects.emit(new RosterOutput.Met(new Peer(node, member.address())));
             }
         } else if (guard.isHeldOff(now)) {
-            // The dial may have failed because this process did not run for a while.
+            // The dial may have failed because this process was paused.
             probing.doubt(node, probe.reason());
         } else {
             trials.accuse(node, probe.reason(), now);

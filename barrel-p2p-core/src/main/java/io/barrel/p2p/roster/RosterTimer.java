@@ -13,13 +13,13 @@ public sealed interface RosterTimer extends ProtocolTimer {
     /** Time to probe a random member. */
     record Probe() implements RosterTimer {}
 
-    /** Time to dial further members, in a survey. */
+    /** Time for the next wave of probes after a mass failure. */
     record Survey() implements RosterTimer {}
 
-    /** Time to check whether this process did not run for a while. */
+    /** Time to check whether this process was paused. */
     record Tick() implements RosterTimer {}
 
-    /** The time of a suspicion is up. */
+    /** A suspicion has timed out. */
     record Suspicion(NodeId node) implements RosterTimer {}
 
     /** Time to vouch for a suspect, unless it has refuted the suspicion itself. */

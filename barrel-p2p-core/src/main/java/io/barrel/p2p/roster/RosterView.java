@@ -63,7 +63,7 @@ final class RosterView implements Roster {
         return members.get(node);
     }
 
-    /** What the version of a member's entry says; null if there is none. The entry is not decoded: parts ask often. */
+    /** The liveness in the version of a member's entry; null if there is none. Not decoded: this is called often. */
     @Nullable
     Standing standing(NodeId node) {
         ReplicaEntry entry = members.get(node);

@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Dials other members when this node loses several neighbours at once (docs/protocol.md, section 8.4). Others may be gone
- * too, without a neighbour that could notice it, and this node may have missed which nodes left. It dials members until
- * some have answered, and two more for each that did not.
+ * Probes other members when this node loses several neighbours at once (docs/protocol.md, section 8.4). Others may
+ * have failed too, without a neighbour that could detect it, and this node may have missed which nodes left. It probes
+ * members until some have responded, and two more for each that did not.
  */
 final class Survey {
 
-    /** A survey begins when this many neighbours are lost within {@link #TOGETHER_MILLIS}. */
+    /** Probing begins when this many neighbours are lost within {@link #TOGETHER_MILLIS}. */
     static final int LOSSES = 2;
 
     static final long TOGETHER_MILLIS = 2_000;
 
-    /** How many members must answer. */
+    /** How many members must respond. */
     static final int ANSWERS = 3;
 
     /** How many members are dialled in the first wave; each later wave is twice as large. */
@@ -30,10 +30,10 @@ final class Survey {
     /** Time between two waves, in milliseconds. */
     static final long WAVE_MILLIS = 200;
 
-    /** How many members are dialled in one survey at most. */
+    /** Max members that are probed after one mass failure. */
     static final int MOST = 64;
 
-    /** Time from the beginning of a survey to that of the next, in milliseconds. */
+    /** The min time between the beginnings of two series of probes, in milliseconds. */
     static final long PAUSE_MILLIS = 1_000;
 
     private final RosterContext context;
@@ -101,7 +101,7 @@ final class Survey {
         }
     }
 
-    /** A dial ended. Returns whether it belongs to this survey. */
+    /** A probe ended. Returns whether it belongs to this series. */
     boolean ended(NodeId node, boolean reached) {
         if (!open.remove(node)) {
             return false;

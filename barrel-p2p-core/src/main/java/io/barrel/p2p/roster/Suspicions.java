@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The suspicions that are not decided: their accusers, how long they last, and objections to them. */
+/** The open suspicions: their accusers, their timeouts, and the vouches against them. */
 final class Suspicions {
 
     /** An accuser that is not the first waits up to this long before it decides, so that not all broadcast the same. */
@@ -180,8 +180,8 @@ final class Suspicions {
     }
 
     /**
-     * Whether to believe a node that announces a death: the member must have been suspected for long enough, with some room
-     * for clocks.
+     * Whether to accept another node's declaration of a death: the member must have been suspected for long enough,
+     * with some tolerance for clocks.
      */
     boolean isRipe(MemberEntry dead, long now) {
         OpenSuspicion suspicion = open.get(dead.node());

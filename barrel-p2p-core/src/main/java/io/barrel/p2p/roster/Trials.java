@@ -5,9 +5,9 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.function.BooleanSupplier;
 
 /**
- * Handles suspicions from the accusation to the decision: what this node broadcasts about other members, what it receives
- * about them, and what it shows meanwhile. A node that is cut off, because it has no neighbour or has left, broadcasts
- * nothing, and presumes members gone only in its own list.
+ * The suspicion mechanism of SWIM, from the accusation to the declaration of death: what this node broadcasts about
+ * other members, what it receives about them, and what it shows meanwhile. An isolated node, which has no neighbour or
+ * has left, broadcasts nothing, and presumes members dead only locally.
  */
 final class Trials {
 
@@ -30,7 +30,7 @@ final class Trials {
         this.suspicions = new Suspicions(context, this::decide, this::withdraw);
     }
 
-    /** This process did not run for a while, so objections of other nodes may wait to be read. */
+    /** This process was paused, so refutations and vouches may be waiting to be read. */
     void extend(long millis) {
         suspicions.extend(millis);
     }
@@ -94,10 +94,10 @@ final class Trials {
         suspicions.vouch(context.self(), vouch, now);
     }
 
-    /** The time of a suspicion is up, or that of a member that this node presumes gone. */
+    /** A suspicion has timed out, or the local suspicion of an isolated node. */
     void expire(NodeId node, long now) {
         MemberEntry belief = members.belief(node);
-        // If this node has a neighbour, it does not decide alone about a member that it presumed gone: a probe is
+        // If this node has a neighbour, it does not decide alone about a member that it presumed dead: a probe is
         // under way.
         if (!suspicions.expire(node, now)
                 && cutOff.getAsBoolean()
@@ -132,8 +132,8 @@ final class Trials {
     }
 
     /**
-     * The last neighbour is lost. It is more likely that this node is cut off than that all others died, and its latest
-     * accusations reached no one.
+     * The last neighbour is lost. It is more likely that this node is isolated than that all others died, so it
+     * retracts its latest accusations, which reached no one.
      */
     void recall(long since, long now) {
         for (OpenSuspicion suspicion : suspicions.ownSince(since)) {
@@ -153,14 +153,14 @@ final class Trials {
                 context.config().suspicionTimeout().toMillis());
     }
 
-    /** A member that was presumed gone was reached. */
+    /** A member that was presumed dead was reached. */
     void reached(NodeId node, long now) {
         MemberEntry belief = members.belief(node);
         if (belief != null && belief.status() != MemberStatus.ALIVE) {
             members.believeReplica(node, store.held(node));
             MemberEntry held = store.member(node);
             if (held != null) {
-                // While it was presumed gone, suspicions of other nodes were ignored.
+                // While it was presumed dead, suspicions of other nodes were ignored.
                 follow(held, now);
             }
         }

@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Objections to suspicions: a node that hears a suspect vouches for it, after a moment in which the suspect can refute the
- * suspicion itself. The number of times a node can vouch is bounded, so that a dishonest one can only delay the decision
- * about a dead member.
+ * Schedules and counts vouches: a node with recent traffic from a suspect vouches for it, after a grace period in
+ * which the suspect can refute the suspicion itself. The vouches of a node are bounded, so that a dishonest one can
+ * only delay the decision about a dead member.
  */
 final class Vouching {
 
@@ -26,7 +26,7 @@ final class Vouching {
     /** A node with a new link to the suspect waits for less than this. */
     static final int HURRY = 100;
 
-    /** How long ago something may have come from the suspect: a neighbour at rest is heard every second time. */
+    /** Max age of traffic from the suspect, in keep-alive periods: an idle neighbour sends in every second one. */
     private static final int KEEP_ALIVES = 3;
 
     /** How many accusations of one member, at one incarnation and refutation, a node can end. */
@@ -38,7 +38,7 @@ final class Vouching {
     /** How many suspects are counted for. */
     static final int BOUND = 1_024;
 
-    /** How many objections may wait to be sent, in all. */
+    /** Max scheduled vouches, in all. */
     static final int MAX_WAITING = 64;
 
     private final RosterContext context;
@@ -57,7 +57,7 @@ final class Vouching {
         this.context = context;
     }
 
-    /** A member was accused, and this node may hear it. */
+    /** A member was accused: schedules a vouch if there is recent traffic from it. */
     void consider(OpenSuspicion suspicion, NodeId accuser) {
         schedule(suspicion, accuser, PATIENCE + context.random().nextInt(JITTER));
     }

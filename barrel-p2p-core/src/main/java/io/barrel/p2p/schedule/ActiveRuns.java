@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** The runs of jobs, or of handlers of reminders, that have a thread of this node or are about to. Any thread. */
+/** Executes the runs of jobs or reminder handlers on this node, and tracks them for interrupts. Any thread. */
 final class ActiveRuns {
 
     private final Logger log;
@@ -21,7 +21,7 @@ final class ActiveRuns {
     private final Map<Key, Active> runs = new ConcurrentHashMap<>();
 
     /**
-     * What runs.
+     * Identifies a run.
      *
      * @param subject the name of the job, or the topic
      * @param reminder the name of the reminder; empty for a job
@@ -30,7 +30,7 @@ final class ActiveRuns {
 
     private record Active(Occurrence occurrence, Interruptible work) {}
 
-    /** Shows where a run is. */
+    /** Carries the stack trace of a run's thread into the log. */
     private static final class StackOfTheRun extends Exception {
 
         private static final long serialVersionUID = 1L;
@@ -61,10 +61,10 @@ final class ActiveRuns {
     }
 
     /**
-     * Has code of the application run.
+     * Submits application code to the executor.
      *
      * @param measured calls the run that it is given, and returns the result
-     * @param ended is told the result, once
+     * @param ended receives the result, once
      */
     void begin(
             Executor executor,
@@ -108,7 +108,7 @@ final class ActiveRuns {
         return line.addKeyValue(key, of.subject());
     }
 
-    /** Does something about a run, if it is still under way. */
+    /** Applies a watchdog action to a run, if it is still in progress. */
     void intervene(Key of, Intervention intervention) {
         Active run = runs.get(of);
         if (run == null) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Finds jobs, or topics of reminders, that no node has had for some time. On the loop. */
+/** Detects jobs or reminder topics that have had no node to run them for some time. On the loop. */
 final class Attendance {
 
     /** The time between two checks. What has no node in two checks in a row is reported. */
@@ -38,7 +38,7 @@ final class Attendance {
      * Checks all jobs or topics if it is time to. Returns those to report now: no node has them, and they were not
      * reported before.
      *
-     * @param exempt tells those that need no node
+     * @param exempt selects those that need no node
      */
     List<String> look(Set<String> all, Predicate<String> exempt, long now) {
         if (now < lookAt) {

@@ -4,8 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The reminders that were due long before this node started. When all nodes start again, the first one must not take them
- * all: they wait until the members have stayed the same for a while, and are taken slowly. On the loop.
+ * Throttles the reminders that were due long before this node started. After a full cluster restart the first node
+ * must not fire them all: they wait until membership has been stable for a while, and are then released at a fixed
+ * rate. On the loop.
  */
 final class Backlog {
 
@@ -15,13 +16,13 @@ final class Backlog {
      */
     static final long RECENT_MILLIS = 30_000;
 
-    /** How long members must have stayed the same. */
+    /** How long membership must have been stable. */
     static final long CALM_MILLIS = 10_000;
 
     /** The longest time that this node waits for that. */
     private static final long PATIENCE_MILLIS = 60_000;
 
-    /** The time between two of them: 50 a second. */
+    /** The interval between two reminders: 50 a second. */
     private static final long PACE_MILLIS = 20;
 
     private final Set<String> names = new LinkedHashSet<>();
@@ -42,7 +43,7 @@ final class Backlog {
         this.startedWall = wallMillis;
     }
 
-    /** A member came or went. */
+    /** A member joined or left. */
     void memberChanged(long now) {
         changedAt = now;
     }

@@ -3,8 +3,8 @@ package io.barrel.p2p.schedule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators and deployments have changed about a job or a reminder. Nodes of e3651f1 drop it when they write the entry. Times are
- * in milliseconds since 1970; 0 means none.
+ * The flags that operators and deployments have set on a job or a reminder. Nodes of e3651f1 drop them when they write
+ * the entry. Times are in milliseconds since 1970; 0 means none.
  *
  * @param paused whether an operator has paused the job
  * @param pauseChangedAt when it was last paused or resumed

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The definition of a job, as written by a node that has it, or of a reminder.
  *
- * @param recurrence the text of its recurrence; empty for a reminder that comes once
+ * @param recurrence the text of its recurrence; empty for a one-shot reminder
  * @param notLaterMillis how long after its time an occurrence may begin; 0 for any time
  * @param attempts how often an occurrence is tried at most
  * @param payload what the handlers of a reminder get; empty for jobs
@@ -27,7 +27,7 @@ record Declaration(
     /**
      * What an application has defined.
      *
-     * @param recurrence null for a reminder that comes once
+     * @param recurrence null for a one-shot reminder
      * @throws IllegalArgumentException if the text of the recurrence is not valid
      */
     static Declaration of(@Nullable Recurrence recurrence, JobOptions options, ByteString payload) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A job of this node's application. Any thread. */
+/** A job that this node's application has registered. Any thread. */
 final class DeclaredJob implements ScheduledJob {
 
     private static final Logger log = LoggerFactory.getLogger(DeclaredJob.class);
@@ -51,7 +51,7 @@ final class DeclaredJob implements ScheduledJob {
     }
 
     /**
-     * Works out what follows after a tick; null if the recurrence fails.
+     * Computes the plan after a tick; null if the recurrence fails.
      *
      * @param reader reads the text of a former recurrence
      */

@@ -14,17 +14,17 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The entries of one topic by name. On the loop, except for {@link #all}. */
+/** Reads and writes the replicated entries of one topic, by name. On the loop, except for {@link #all}. */
 final class Entries {
 
     /**
-     * When a node creates a job that it does not know, the revision is this number minus the time of day. So the
-     * earlier of two such entries wins, and a later definition wins over both, because its revision is a stamp, which
-     * is greater.
+     * When a node creates a job that it does not know, the revision is this number minus the wall-clock time. So the
+     * earlier of two such entries wins, and a later definition wins over both, because its revision is a timestamp,
+     * which is greater.
      */
     private static final long CREATED = 1L << 43;
 
-    /** An entry that other nodes forget sooner than this before its time is not written again for that reason. */
+    /** An unchanged entry is rewritten only when its expiry is more than this short of the full retention. */
     static final long MARGIN_MILLIS = 86_400_000L;
 
     private final String topic;
@@ -42,8 +42,8 @@ final class Entries {
     /**
      * Creates an object without entries.
      *
-     * @param keptMillis how long all nodes keep an entry with that state after it was written; 0 for ever
-     * @param writes has an entry of this node replicated
+     * @param keptMillis how long all nodes keep an entry with that state after it was written; 0 forever
+     * @param writes replicates an entry of this node
      */
     Entries(
             String topic,
@@ -69,7 +69,7 @@ final class Entries {
         return entries;
     }
 
-    /** Takes the latest entry of a name. Returns the state before. */
+    /** Stores the latest entry of a name. Returns the previous state. */
     @Nullable
     JobState take(ScheduleEntry entry) {
         ScheduleEntry before = entries.put(entry.name(), entry);
@@ -155,7 +155,7 @@ final class Entries {
         put(name, ports.clock().now(), 0, state);
     }
 
-    /** Cancels a reminder as of a stamp, whether or not this node knows it; 0 for now. */
+    /** Cancels a reminder as of a timestamp, whether or not this node knows it; 0 for now. */
     void cancel(String name, long revision) {
         put(name, revision == 0 ? ports.clock().now() : revision, 0, JobState.CANCELLED);
     }
@@ -165,7 +165,7 @@ final class Entries {
         long forgottenFrom = kept == 0 ? 0 : wall() + kept;
         ScheduleEntry entry =
                 new ScheduleEntry(topic, name, revision, step, ports.self(), forgottenFrom, runs(name, state), state);
-        // A reminder that is over is kept only so that all nodes hear of that. Jobs have no payload.
+        // A finished reminder is kept only so that all nodes learn that it is finished. Jobs have no payload.
         writes.accept(ScheduleCodec.encode(entry, kept == 0 ? state : state.withoutPayload()));
     }
 

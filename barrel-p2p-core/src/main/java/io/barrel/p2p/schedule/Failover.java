@@ -14,9 +14,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the node for another attempt: the next one by name among those that have the job or handle the topic. That
- * node needs no seat. The entry keeps the holder of the seat waiting for a little longer, in a way that e3651f1
- * understands, so the holder steps in if the assignee does not begin. On the loop.
+ * Chooses the node for a retry: round-robin by name among the nodes that have the job or handle the topic. The
+ * assignee needs no seat. The entry delays the seat holder a little longer, in a way that e3651f1 understands, so the
+ * holder takes over if the assignee does not start. On the loop.
  */
 final class Failover {
 
@@ -61,7 +61,7 @@ final class Failover {
         return claims.group(groups.apply(name)).participants();
     }
 
-    /** The first suitable participant after a node, going round; null if there is no other. */
+    /** The first suitable participant after a node, wrapping around; null if there is no other. */
     private @Nullable Participant successor(String name, NodeId node, Predicate<Participant> suitable) {
         Participant first = null;
         for (Participant other : participants(name)) {
@@ -80,7 +80,7 @@ final class Failover {
         return standing != null && standing.suspected();
     }
 
-    /** A run has ended on this node. If it has failed and is to be tried again, the next node gets that attempt. */
+    /** A run has ended on this node. If it has failed and is to be retried, the next node gets that attempt. */
     JobState afterOwnRun(String name, JobState ended) {
         Participant next = ports.self().equals(ended.failedAt()) ? successor(name, ports.self(), any -> true) : null;
         return next == null || isEarlierRelease(next) ? ended : assigned(ended, next.node(), ended.notBefore());

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
-/** One tick, some time after the end of the last run. */
+/** A recurrence whose next tick is a fixed time after the end of the last run. */
 record FixedDelay(Duration delay) implements Recurrence {
 
     private static final String PREFIX = "fixed-delay:";
@@ -34,7 +34,7 @@ record FixedDelay(Duration delay) implements Recurrence {
     }
 
     /**
-     * What follows after a run. Nothing is ever missed.
+     * The plan after a run. No tick is ever missed.
      *
      * @param ended when the last run ended; 0 if there was none, and the first one is due now
      * @param before what follows from the former recurrence, if ticks of it are open

@@ -3,7 +3,7 @@ package io.barrel.p2p.schedule;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One run of code of the application, which other threads may interrupt, also before it has begun. */
+/** One run of application code, which other threads may interrupt, even before it has started. */
 final class Interruptible {
 
     private static final Result INTERRUPTED_BY_OTHERS = Result.failed("it returned after its thread was interrupted");
@@ -24,7 +24,7 @@ final class Interruptible {
      * Runs it on the calling thread. A run that was interrupted is no success even if it returns: nothing tells whether it
      * has finished its work.
      *
-     * @param failed is told if it did not succeed, and what it threw, if anything
+     * @param failed called if it did not succeed, with what it threw, if anything
      */
     Result run(Work work, BiConsumer<Result, @Nullable Throwable> failed) {
         Throwable failure = null;
@@ -75,12 +75,12 @@ final class Interruptible {
         }
     }
 
-    /** The thread that is in the code of the application; null if none is. */
+    /** The thread that is in the application code; null if none is. */
     synchronized @Nullable Thread thread() {
         return runner;
     }
 
-    /** It takes too long. */
+    /** Marks the run as taking too long. */
     void overrun() {
         overrunning = true;
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 
-/** Ticks at each multiple of a duration since 1970. */
+/** A fixed-rate recurrence: ticks at each multiple of a duration since 1970. */
 record Interval(Duration interval) implements Recurrence {
 
     /** Begins the text of intervals, before a colon. */

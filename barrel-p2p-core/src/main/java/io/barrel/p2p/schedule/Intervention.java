@@ -1,7 +1,7 @@
 package io.barrel.p2p.schedule;
 
 /**
- * What is to be done about a run that is under way on this node.
+ * An action on a run that is in progress on this node: warn, interrupt or abandon.
  *
  * @param result what the run counts as from now on, however it ends
  * @param ranMillis how long it has taken so far
@@ -12,7 +12,7 @@ record Intervention(Kind kind, Result result, long ranMillis) {
     static final Intervention STOP = new Intervention(Kind.INTERRUPT, Result.PUT_BACK, 0);
 
     /** The steps, in the order in which they may follow each other. */
-    enum Kind {
+    public enum Kind {
         /** It takes too long, and has no timeout. */
         WARN,
         INTERRUPT,

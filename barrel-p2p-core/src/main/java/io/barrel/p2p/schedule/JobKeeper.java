@@ -22,15 +22,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the jobs of this node. For each job whose seat this node holds, it begins the occurrences that are due, and runs
- * again what other nodes did not finish. On the loop.
+ * Schedules the jobs of this node. For each job whose seat this node holds, it starts the occurrences that are due,
+ * and retries those that other nodes did not finish. On the loop.
  */
 final class JobKeeper {
 
     /** The names of the groups whose participants may run a job. */
     static final GroupNames NAMES = new GroupNames("job:", "a job", Schedules.MAX_NAME);
 
-    /** How often a node that gives way checks whether others still have the job. */
+    /** How often a node on standby checks whether others still have the job. */
     private static final long CHECK_MILLIS = 1_000;
 
     /** See {@link OwnJob#insistUntil}. */
@@ -80,7 +80,7 @@ final class JobKeeper {
         this.turnedOff = new TurnedOffJobs(ports, book, claims, agenda);
     }
 
-    /** The monotonic time of what is handled now, in milliseconds. */
+    /** Sets the monotonic time of the current input, in milliseconds. */
     void at(long when) {
         now = when;
         progress.at(when);
@@ -188,7 +188,7 @@ final class JobKeeper {
         return held;
     }
 
-    /** Reviews a job: takes part in its group, and runs it if it is due here. */
+    /** Reviews a job: joins its group, and runs it if it is due here. */
     void review(String name) {
         restore(name);
         progress.settle(name);
@@ -206,7 +206,7 @@ final class JobKeeper {
         }
     }
 
-    /** Puts back the progress that the writer of a new revision had not heard of. */
+    /** Restores the progress that the writer of a new revision had not received. */
     private void restore(String name) {
         JobState before = replaced.remove(name);
         JobState state = book.state(name);
@@ -330,7 +330,7 @@ final class JobKeeper {
         }
     }
 
-    /** The client has worked out what follows for a job; null if it could not. */
+    /** The client has computed the plan of a job; null if it could not. */
     void planned(String name, long after, @Nullable Plan plan) {
         OwnJob job = jobs.get(name);
         if (job != null) {

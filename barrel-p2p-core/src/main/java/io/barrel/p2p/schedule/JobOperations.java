@@ -7,7 +7,7 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.schedule.JobOperationException.Reason;
 import java.util.List;
 
-/** Carries out what operators ask for, on any node, by writing the entry of the job. On the loop. */
+/** Applies operator commands (run, interrupt, pause, resume) on any node, by writing the job's entry. On the loop. */
 record JobOperations(PartPorts ports, Entries book, ClaimView claims) {
 
     /** What an operator can ask for. */

@@ -44,7 +44,7 @@ final class JobScopes {
     private final Function<ByteString, @Nullable ReplicaEntry> reads;
     private final Consumer<ReplicaEntry> writes;
 
-    /** The prefixes with which there is an entry that this node may have to follow, by job. */
+    /** By job, the key prefixes of other scopes whose entries this node may have to copy. */
     private final Map<String, Set<String>> others = new HashMap<>();
 
     JobScopes(
@@ -94,7 +94,7 @@ final class JobScopes {
         return false;
     }
 
-    /** Takes over what nodes that share a job with this one have written under another key. */
+    /** Copies what nodes that share a job with this one have written under another key. */
     void follow(String job) {
         for (ReplicaEntry other : others(job)) {
             ReplicaEntry own = reads.apply(key(job));
@@ -148,7 +148,7 @@ final class JobScopes {
         Scope of = writerScope(other);
         NodeId runner = runner(other);
         if (runner != null && !runner.equals(writer) && !runner.equals(ports.self()) && !takesPart(job, runner)) {
-            // It may belong to another application, and then this node would never hear of the end of its run.
+            // It may belong to another application, and then this node would never learn of the end of its run.
             return own != null && runner.equals(runner(own)) && scope.shares(of);
         }
         return scope.shares(of)
@@ -166,7 +166,7 @@ final class JobScopes {
                 .anyMatch(participant -> participant.node().equals(node));
     }
 
-    /** Another entry says that this node runs the job. Its nodes would wait for that run for as long as this one lives. */
+    /** Another entry names this node as the runner. Its nodes would wait for that run as long as this node is up. */
     private void endRun(ReplicaEntry other, ReplicaEntry own) {
         if (isLater(own, other)) {
             copy(own, other.key());
@@ -182,7 +182,7 @@ final class JobScopes {
         }
     }
 
-    /** Whether the entry without a scope is of no use any more, and this node is the one to say so. */
+    /** Whether the unscoped entry is obsolete, and this node is responsible for expiring it. */
     private boolean isLeft(String job, ReplicaEntry plain, ReplicaEntry own, GroupView group) {
         Fence holder = group.holder(0);
         return holder != null

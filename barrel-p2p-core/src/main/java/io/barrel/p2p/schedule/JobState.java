@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The state of a job or a reminder. Times are in milliseconds since 1970. Immutable.
  *
  * @param declaration its definition
- * @param previous the last tick that is finished: it ran, was given up or was left out
+ * @param previous the last tick that is finished: it ran, was abandoned or was left out
  * @param turn the occurrence that runs now or is next
  * @param runner the node that runs it; null if it does not run
  * @param notBefore when the next attempt is due, if the occurrence was begun and does not run now; otherwise 0
@@ -32,7 +32,7 @@ record JobState(
     /** An occurrence is given up after this many nodes have died while they ran it: the job itself may be the cause. */
     static final int MOST_DEATHS = 3;
 
-    /** The pause before the second attempt. It doubles with each further one. */
+    /** The backoff before the second attempt. It doubles with each further one. */
     static final long FIRST_RETRY_MILLIS = 1_000;
 
     /** The longest time between two attempts. */
@@ -156,20 +156,20 @@ record JobState(
         return phase() == Phase.RUNNING;
     }
 
-    /** Whether a reminder does not come again. */
+    /** Whether a reminder will not fire again. */
     boolean isOver() {
         return !isRunning() && due() == 0;
     }
 
-    /** Whether a reminder is over because its last occurrence failed too often. */
+    /** Whether a reminder is finished because its last occurrence failed too often. */
     boolean isFailed() {
         return isOver() && last != null && last.isGivenUp();
     }
 
     /**
-     * A reminder is to come at once: with the occurrence that failed last, if it was given up and nothing came since;
-     * with its only one, if it does not repeat; otherwise with another one. Null if it was cancelled or is running, or
-     * came for the last time.
+     * The state that fires a reminder now: with the occurrence that failed last, if it was abandoned and nothing fired
+     * since; with its only one, if it does not repeat; otherwise with an extra one. Null if it was cancelled, is
+     * running, or has fired for the last time.
      */
     @Nullable
     JobState atOnce(long now) {
@@ -183,7 +183,7 @@ record JobState(
                 && !isTooLate(last.scheduledFor().toEpochMilli(), now)) {
             next = Turn.of(last.scheduledFor().toEpochMilli(), turn.scheduledFor(), 0);
         } else if (declaration.recurrence().isEmpty()) {
-            // It comes with its own time, so that it is known by its id if it comes at that moment, too.
+            // It keeps its scheduled time, so that it has the same id if it also fires at that moment.
             boolean isLate = turn.scheduledFor() == 0 || isTooLate(turn.scheduledFor(), now);
             next = Turn.of(isLate ? now : turn.scheduledFor(), 0, turn.missed());
         } else {
@@ -225,7 +225,7 @@ record JobState(
                 : null;
     }
 
-    /** How long the run that is under way may take: its timeout, or else the time from its tick to the next. */
+    /** How long the run that is in progress may take: its timeout, or else the time from its tick to the next. */
     long limitMillis() {
         if (attempt.timeoutMillis() != 0) {
             return attempt.timeoutMillis();
@@ -236,7 +236,7 @@ record JobState(
                 : Math.max(Math.max(period, FixedDelay.millis(declaration.recurrence())), LIMIT_WITHOUT_TICK_MILLIS);
     }
 
-    /** Whether a run is under way and takes longer than {@link #limitMillis}. */
+    /** Whether a run is in progress and takes longer than {@link #limitMillis}. */
     boolean isOverrunning(long now) {
         return runner != null && now - runner.since() > limitMillis();
     }
@@ -249,7 +249,7 @@ record JobState(
         return attempt.assignee() != null && attempt.assignedFor() != 0 ? attempt.assignedFor() : notBefore;
     }
 
-    /** When it runs next after a run that is under way, if any; 0 if that is not known, or never. */
+    /** When it runs next after a run that is in progress, if any; 0 if that is not known, or never. */
     long next() {
         return isRunning() ? turn.following() : due();
     }
@@ -274,14 +274,14 @@ record JobState(
         return before.run(before.runner, now, "its node died during the run", false);
     }
 
-    /** The run with which an occurrence was given up since an earlier state; null if none was, as far as is known. */
+    /** The run with which an occurrence was abandoned since an earlier state; null if none was, as far as is known. */
     @Nullable
     JobRun givenUpSince(@Nullable JobState before) {
         boolean isNew = before != null && failure != null && failure.isGivenUp() && !failure.equals(before.failure);
         return isNew ? failure : null;
     }
 
-    /** The last tick that ran to its end or was given up; 0 if none is known. */
+    /** The last tick that ran to its end or was abandoned; 0 if none is known. */
     long ran() {
         return last == null ? 0 : Math.min(previous, last.scheduledFor().toEpochMilli());
     }
@@ -348,7 +348,7 @@ record JobState(
                 : again(turn.attempt(), deaths, now, last, failure);
     }
 
-    /** The occurrence is given up. */
+    /** The occurrence is abandoned. */
     JobState givenUp(Runner by, String error, long now) {
         JobRun failed = run(by, now, error, true);
         return next(failed, failed);
@@ -384,7 +384,7 @@ record JobState(
                 declaration, previous, same, null, at, missedEver, newLast, newFailure, control, Attempt.NONE);
     }
 
-    /** Later ticks wait for the retries. Unless they are all made up for, a pause is no longer than the time between two. */
+    /** Later ticks wait for the retries. Unless all missed ticks run, the backoff is capped at the tick interval. */
     private long retryMillis() {
         int doublings = Math.min(turn.attempt() - 1, MOST_DOUBLINGS);
         long pause = Math.min(LAST_RETRY_MILLIS, FIRST_RETRY_MILLIS << doublings);

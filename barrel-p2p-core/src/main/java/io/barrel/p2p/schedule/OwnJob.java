@@ -2,7 +2,7 @@ package io.barrel.p2p.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** A job that this node has, and how it takes part in the group of nodes that may run it. On the loop. */
+/** A job registered on this node, and its participation in the group of nodes that may run it. On the loop. */
 final class OwnJob extends Task {
 
     /**
@@ -13,7 +13,7 @@ final class OwnJob extends Task {
     /** Whether this node takes part in the group. */
     boolean entered;
 
-    /** Null unless this node gives way to a later definition. */
+    /** Null unless this node is on standby because of a later definition. */
     @Nullable
     Standby standby;
 

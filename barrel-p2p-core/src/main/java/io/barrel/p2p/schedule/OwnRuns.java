@@ -26,7 +26,7 @@ final class OwnRuns {
         this.threads = threads;
     }
 
-    /** Tells whether this node has code to run here, for which a thread is then kept. */
+    /** Sets whether this node has jobs or a handler here, for which a thread is then reserved. */
     void used(boolean isUsed) {
         threads.users(Boolean.compare(isUsed, used));
         used = isUsed;
@@ -62,7 +62,7 @@ final class OwnRuns {
         return threads.free(taken);
     }
 
-    /** Keeps room for a job that is about to begin. */
+    /** Reserves a thread for a job that is about to start. */
     void reserve(String job) {
         if (reserved.add(job)) {
             take(1);
@@ -75,7 +75,7 @@ final class OwnRuns {
         }
     }
 
-    /** Keeps no room any longer. */
+    /** Releases all reservations. */
     void release() {
         take(-reserved.size());
         reserved.clear();

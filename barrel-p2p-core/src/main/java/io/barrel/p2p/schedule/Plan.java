@@ -5,7 +5,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What follows after a tick. Times are in milliseconds since 1970; 0 means none.
+ * The ticks that follow a finished one: which is due, which is next, and how many were missed. Times are in
+ * milliseconds since 1970; 0 means none.
  *
  * @param previous the last tick that is finished
  * @param run the occurrence that is due now
@@ -29,8 +30,8 @@ record Plan(long previous, long run, long following, int missed) {
     static final long LONGEST_MILLIS = 8 * 86_400_000L;
 
     /**
-     * Works out what follows from a recurrence. A recurrence may be code of the application, so this must not be called
-     * on the loop.
+     * Computes the plan from a recurrence. A recurrence may be application code, so this must not be called on the
+     * loop.
      *
      * @param after the last tick that is finished; 0 to begin with the first one from now on
      * @param now the time of the wall clock
@@ -62,7 +63,7 @@ record Plan(long previous, long run, long following, int missed) {
     }
 
     /**
-     * What follows for a reminder that comes once.
+     * The plan of a one-shot reminder.
      *
      * @param time its time
      * @param after the last tick that is finished, as in {@link #of}
@@ -79,8 +80,8 @@ record Plan(long previous, long run, long following, int missed) {
     }
 
     /**
-     * As {@link #of}, for a reminder that repeats. If its time passed so long ago that {@link #of} ignores it, it still
-     * comes.
+     * As {@link #of}, for a recurring reminder. If its time passed so long ago that {@link #of} ignores it, it still
+     * fires.
      *
      * @param due its time
      */

@@ -22,7 +22,7 @@ final class Progress {
     /** The longest time between two reviews: the wall clock may have been set in between. */
     static final long LOOK_MILLIS = 60_000;
 
-    /** The time until the next review if others may be about to tell something new. */
+    /** The time until the next review if an update from another node may be imminent. */
     static final long SOON_MILLIS = 250;
 
     private final PartPorts ports;
@@ -71,7 +71,7 @@ final class Progress {
         this.incarnation = ports.incarnation();
     }
 
-    /** The monotonic time of what is handled now, in milliseconds. */
+    /** Sets the monotonic time of the current input, in milliseconds. */
     void at(long when) {
         now = when;
     }
@@ -92,7 +92,7 @@ final class Progress {
         runs.release(task.name);
     }
 
-    /** How many runs are under way on this node. */
+    /** How many runs are in progress on this node. */
     int underWay() {
         return runs.underWay();
     }
@@ -337,16 +337,16 @@ final class Progress {
         }
     }
 
-    /** Whether the client was asked lately, and has not answered yet or could not. */
+    /** Whether a plan was requested recently, and the client has not responded yet or has failed. */
     private boolean isAsked(Task task) {
         Question open = task.question;
         return open != null && now - open.at() < LOOK_MILLIS;
     }
 
     /**
-     * The client has worked out what follows.
+     * The client has computed the plan.
      *
-     * @param plan null if it could not. It is asked again in a minute, and others can have the thread until then.
+     * @param plan null if it failed. It is requested again in a minute; until then the thread is free for others.
      */
     void planned(Task task, long after, @Nullable Plan plan) {
         Question question = task.question;
@@ -367,7 +367,7 @@ final class Progress {
         if (state != null && plan.run() == 0) {
             book.update(name, state.planned(plan));
             if (plan.following() == 0) {
-                // Nothing follows. The question stays open, so that it is not asked again at once, but in a minute.
+                // No tick follows. The request stays pending, so that it is repeated in a minute and not at once.
                 task.question = question;
             }
         } else if (state != null) {

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Makes recurrences from their texts, by the kind before the colon. Any thread. */
+/** Parses recurrences from their texts, by the kind before the colon. Any thread. */
 final class RecurrenceReaders {
 
     private final Map<String, Function<String, ? extends Recurrence>> readers =

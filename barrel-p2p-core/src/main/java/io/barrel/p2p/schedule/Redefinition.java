@@ -2,7 +2,7 @@ package io.barrel.p2p.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** How the state of a job or a reminder goes on when it is defined again, paused or resumed. Stateless. */
+/** Computes the next state of a job or a reminder when it is redefined, paused or resumed. Stateless. */
 final class Redefinition {
 
     private Redefinition() {}
@@ -73,7 +73,7 @@ final class Redefinition {
     }
 
     /**
-     * A new revision of a reminder wins over all progress, also if its writer had not heard of it.
+     * A new revision of a reminder wins over all progress, also if its writer had not learned of it.
      *
      * @return the new definition with the progress that it has replaced; null if none was lost
      */

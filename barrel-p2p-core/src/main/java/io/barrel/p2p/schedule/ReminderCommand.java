@@ -13,7 +13,7 @@ sealed interface ReminderCommand extends Command {
     /** This node has a handler for the topic, with a timeout for reminders without their own; 0 for none. */
     record Handle(String topic, long timeoutMillis) implements ReminderCommand {}
 
-    /** Has the handler of a reminder interrupted, on whichever node it is at work. */
+    /** Interrupts the handler of a reminder, on whichever node it runs. */
     record Interrupt(String topic, String name) implements ReminderCommand {}
 
     /** The handler of this node for the topic was closed. */
@@ -31,11 +31,11 @@ sealed interface ReminderCommand extends Command {
     /**
      * Removes a reminder, whether or not this node knows it.
      *
-     * @param revision the stamp as of which it is removed; 0 for now
+     * @param revision the timestamp as of which it is removed; 0 for now
      */
     record Cancel(String topic, String name, long revision) implements ReminderCommand {
 
-        /** The answer if this node did not know a reminder to come. */
+        /** The response if this node knew no such pending reminder. */
         static final Answer UNKNOWN = new Answer(Answer.Outcome.DONE, "this node knew no such reminder");
 
         Cancel(String topic, String name) {
@@ -43,7 +43,7 @@ sealed interface ReminderCommand extends Command {
         }
     }
 
-    /** Has a reminder come at once. */
+    /** Fires a reminder immediately. */
     record Hurry(String topic, String name) implements ReminderCommand {}
 
     /** The answer to {@link ReminderPlanRequest}; without a plan if the recurrence failed or cannot be read here. */
@@ -60,7 +60,7 @@ sealed interface ReminderCommand extends Command {
 
     @Override
     default boolean mustBeTaken() {
-        // The application learns what became of the others.
+        // The outcome of the others is reported to the application.
         return !(this instanceof Set || this instanceof Cancel || this instanceof Hurry || this instanceof Interrupt);
     }
 }

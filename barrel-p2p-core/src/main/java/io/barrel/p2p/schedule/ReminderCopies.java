@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Has entries of this node written to the disk of a neighbour, and writes those of others. Any thread. */
+/** Replicates an entry of this node to the disk of a neighbour, and stores such copies for others. Any thread. */
 public final class ReminderCopies implements Capability {
 
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "hold";
@@ -32,7 +32,7 @@ public final class ReminderCopies implements Capability {
     private final Supplier<List<NodeId>> neighbours;
     private final Messaging messaging;
 
-    /** Creates it; nothing is answered yet. */
+    /** Creates it; no handler is registered yet. */
     public ReminderCopies(
             Supplier<Optional<? extends PartPort>> running, Supplier<List<NodeId>> neighbours, Messaging messaging) {
         this.running = running;
@@ -56,7 +56,7 @@ public final class ReminderCopies implements Capability {
     }
 
     /**
-     * Has an entry written by a neighbour.
+     * Requests a neighbour to store an entry.
      *
      * @return completes when it is on its disk; fails with {@link NotCopiedException} if no neighbour confirms that
      */

@@ -19,12 +19,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** All reminders, by topic. On the loop, except for {@link #view}. */
+/** Schedules all reminders, by topic. On the loop, except for {@link #view}. */
 final class ReminderKeeper {
 
     /**
-     * The most reminders that are reviewed in one step, which takes a millisecond or two: the loop can do something else in
-     * between.
+     * The maximum number of reminders reviewed in one step, which takes a millisecond or two, so that the loop can do
+     * other work in between.
      */
     static final int MOST_AT_ONCE = 250;
 
@@ -42,7 +42,7 @@ final class ReminderKeeper {
     private long startedAt = -1;
     private long now;
 
-    /** How many reminders are to come, or were given up. */
+    /** How many reminders are pending or have failed. */
     private int pending;
 
     private boolean retiring;
@@ -75,7 +75,7 @@ final class ReminderKeeper {
         this.startedWall = ports.wallMillis().getAsLong();
     }
 
-    /** The monotonic time of what is handled now, in milliseconds. */
+    /** Sets the monotonic time of the current input, in milliseconds. */
     void at(long when) {
         now = when;
         if (startedAt < 0) {
@@ -113,7 +113,7 @@ final class ReminderKeeper {
         });
     }
 
-    /** Takes the latest entry of a reminder. */
+    /** Applies the latest entry of a reminder. */
     void take(ScheduleEntry received) {
         ReminderTopic topic = topic(received.topic());
         ScheduleEntry entry = withTimeoutOf(topic.entries().entry(received.name()), received);
@@ -169,7 +169,7 @@ final class ReminderKeeper {
                 state.with(state.declaration().withTimeout(before.declaration().timeoutMillis())));
     }
 
-    /** 1 for a reminder that is to come or was given up, otherwise 0. */
+    /** 1 for a reminder that is pending or has failed, otherwise 0. */
     static int count(@Nullable JobState state) {
         return state == null || ReminderTopic.keptMillis(state) != 0 ? 0 : 1;
     }
@@ -236,7 +236,7 @@ final class ReminderKeeper {
         }
     }
 
-    /** Whether a topic is one too many. Those that have only removals do not count. */
+    /** Whether a topic would exceed the limit. Topics that have only removals do not count. */
     private boolean isOneTooMany(String name) {
         if (topics.size() < Reminders.MAX_TOPICS) {
             return false;

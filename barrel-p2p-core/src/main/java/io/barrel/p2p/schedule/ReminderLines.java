@@ -13,8 +13,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reminders as lines (docs/how-to/backup.md). One that is running is written as one that is to be tried again. Jobs have
- * no lines: the application declares them. Stateless.
+ * The export and import format of reminders (docs/how-to/backup.md). A running reminder is written as one that awaits
+ * a retry. Jobs are not exported: the application declares them. Stateless.
  */
 public final class ReminderLines implements EntryFormat {
 

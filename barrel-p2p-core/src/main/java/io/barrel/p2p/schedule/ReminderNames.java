@@ -2,7 +2,7 @@ package io.barrel.p2p.schedule;
 
 import io.barrel.p2p.claim.GroupNames;
 
-/** Which topics and names reminders may have. */
+/** Validates the topics and names of reminders. */
 public final class ReminderNames {
 
     /** Topics that begin like this are kept for the library. */

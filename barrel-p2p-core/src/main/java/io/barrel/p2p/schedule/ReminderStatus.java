@@ -1,6 +1,5 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.schedule.ReminderMeters.Condition;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -19,7 +18,7 @@ public final class ReminderStatus {
         this.topic = topic;
         this.name = name;
         this.state = state;
-        this.overdue = Condition.of(state, wallMillis) == Condition.OVERDUE;
+        this.overdue = ReminderCondition.of(state, wallMillis) == ReminderCondition.OVERDUE;
         this.overrunning = state.isOverrunning(wallMillis);
     }
 

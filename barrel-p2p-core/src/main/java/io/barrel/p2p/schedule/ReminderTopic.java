@@ -22,15 +22,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reminders of one topic. If this node has a handler for it, it takes part in the group of nodes that have one. A
- * reminder comes on the node that holds its seat. On the loop.
+ * Schedules the reminders of one topic. If this node has a handler for it, it joins the group of nodes that have one.
+ * A reminder fires on the node that holds its seat. On the loop.
  */
 final class ReminderTopic {
 
     /** The names of the groups whose participants handle a topic. */
     static final GroupNames NAMES = new GroupNames("reminder:", "a topic", Reminders.MAX_TOPIC);
 
-    /** How long after a reminder has come for the last time it is archived. */
+    /** How long after its last firing a reminder is archived. */
     static final long DONE_MILLIS = 600_000;
 
     /** How long after it was cancelled. */
@@ -56,7 +56,7 @@ final class ReminderTopic {
     private final Progress progress;
     private final Set<String> changed = new LinkedHashSet<>();
 
-    /** Those of the reminders that this node knew when it got a handler that it has not reviewed since. */
+    /** The reminders that existed when the handler was registered and have not been reviewed since. */
     private Iterator<String> unseen = Collections.emptyIterator();
 
     /** When to review reminders again, by the monotonic clock. */
@@ -75,13 +75,13 @@ final class ReminderTopic {
     private long timeoutMillis;
     private long now;
 
-    /** How many reminders are to come, or run. */
+    /** How many reminders are pending or running. */
     private int awaited;
 
-    /** The same with those that were given up. */
+    /** The same, including those that have failed. */
     private int pending;
 
-    /** Those whose handlers are at work on any node. */
+    /** Those whose handlers are running on any node. */
     private final Set<String> running = new HashSet<>();
 
     /** A reminder that is due or runs. */
@@ -142,7 +142,7 @@ final class ReminderTopic {
         return (hash ^ hash >>> 16) & (SEATS - 1);
     }
 
-    /** The monotonic time of what is handled now, in milliseconds. */
+    /** Sets the monotonic time of the current input, in milliseconds. */
     void at(long when) {
         now = when;
         progress.at(when);
@@ -161,7 +161,7 @@ final class ReminderTopic {
         return !handled && entries.all().isEmpty() && runs.isIdle();
     }
 
-    /** Whether it has a handler here, or reminders that are to come or were given up. */
+    /** Whether it has a handler here, or reminders that are pending or have failed. */
     boolean isInUse() {
         return handled || pending > 0;
     }
@@ -210,7 +210,7 @@ final class ReminderTopic {
             }
         }
         if (notice instanceof SeatNotice.Releasing) {
-            // Runs under way end here. The next holder can see them.
+            // Runs in progress end here. The next holder can see them.
             outputs.accept(new PartOutput.Order(
                     new ClaimCommand.ReleasedAll(notice.group(), Map.of(notice.seat(), notice.fence()))));
         }
@@ -232,7 +232,7 @@ final class ReminderTopic {
         return state == null || state.isOver() ? 0 : 1;
     }
 
-    /** Whether reminders are to come, or run. */
+    /** Whether any reminder is pending or running. */
     boolean isAwaited() {
         return awaited > 0;
     }
@@ -242,7 +242,7 @@ final class ReminderTopic {
         reminders.forEach(this::review);
     }
 
-    /** A member came or went. It may have run a reminder whose seat this node holds. */
+    /** A member joined or left. It may have run a reminder whose seat this node holds. */
     void memberChanged() {
         backlog.memberChanged(now);
         changed.addAll(running);
@@ -253,7 +253,7 @@ final class ReminderTopic {
         changed.addAll(due.keySet());
     }
 
-    /** The client has worked out what follows for a reminder; null if it could not. */
+    /** The client has computed the plan of a reminder; null if it could not. */
     void planned(String reminder, long after, @Nullable Plan plan) {
         Due task = due.get(reminder);
         if (task != null) {
@@ -353,7 +353,7 @@ final class ReminderTopic {
             return;
         }
         if (now < since + Progress.SOON_MILLIS) {
-            // The former holder may have begun it, and this node may hear of that later than of the seat.
+            // The previous holder may have started it, and that update may arrive later than the seat.
             agenda.add(task.name, since + Progress.SOON_MILLIS);
         } else if (!state.isBegun() && !task.admitted && backlog.isOld(state.due())) {
             backlog.add(task.name);

@@ -27,7 +27,7 @@ final class ReminderView {
         return topics.getOrDefault(topic, Map.of());
     }
 
-    /** The last runs of the handlers of a topic that this node has heard of, the latest first. */
+    /** The last runs of the handlers of a topic that this node has learned of, the latest first. */
     List<JobRun> runs(String topic) {
         return runs.getOrDefault(topic, List.of());
     }

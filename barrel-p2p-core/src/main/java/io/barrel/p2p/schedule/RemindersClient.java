@@ -34,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** The reminders of a node. It keeps its handlers while the node is stopped and started again. Any thread. */
+/** Implements {@link Reminders}. Handlers stay registered across restarts of the node. Any thread. */
 public final class RemindersClient implements Reminders, Capability {
 
     private static final Logger log = LoggerFactory.getLogger(RemindersClient.class);
@@ -51,7 +51,7 @@ public final class RemindersClient implements Reminders, Capability {
     private final Map<String, HandledTopic> topics = new ConcurrentHashMap<>();
     private final RecurrenceReaders readers = new RecurrenceReaders();
 
-    /** The handlers at work, including those of topics whose subscription was closed. */
+    /** The running handlers, including those of topics whose subscription was closed. */
     private final ActiveRuns atWork = ActiveRuns.ofReminders();
 
     private final ReminderMeters meters = new ReminderMeters(this::count, atWork);
@@ -60,7 +60,7 @@ public final class RemindersClient implements Reminders, Capability {
      * Creates a client without handlers.
      *
      * @param jobs calls handlers
-     * @param copies has an entry written to the disk of another node
+     * @param copies replicates an entry to the disk of another node
      */
     public RemindersClient(
             Supplier<Optional<? extends ClaimPort>> running,
@@ -295,10 +295,10 @@ public final class RemindersClient implements Reminders, Capability {
         return readers.read(text);
     }
 
-    private long count(ReminderMeters.Condition condition) {
+    private long count(ReminderCondition condition) {
         long wall = wall();
         return view().map(view -> view.states()
-                        .filter(state -> ReminderMeters.Condition.of(state, wall) == condition)
+                        .filter(state -> ReminderCondition.of(state, wall) == condition)
                         .count())
                 .orElse(0L);
     }
@@ -308,7 +308,7 @@ public final class RemindersClient implements Reminders, Capability {
         meters.bindTo(registry);
     }
 
-    /** Whether this node handles reminders, so that handlers may be at work. */
+    /** Whether this node handles reminders, so that handlers may be running. */
     public boolean isHandling() {
         return !topics.isEmpty() || !atWork.isEmpty();
     }
@@ -347,7 +347,7 @@ public final class RemindersClient implements Reminders, Capability {
         try {
             claims.execute(() -> answer(asked));
         } catch (RejectedExecutionException e) {
-            // The question is asked again later.
+            // The plan is requested again later.
             log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
         }
     }

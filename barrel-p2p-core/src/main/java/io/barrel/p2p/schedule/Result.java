@@ -50,7 +50,7 @@ record Result(Kind kind, String error) {
                 return text;
             }
         } catch (RuntimeException | LinkageError e) {
-            // The class of the failure is code of the application, too.
+            // The class of the failure is application code, too.
         }
         return failure.getClass().getName();
     }

@@ -2,7 +2,7 @@ package io.barrel.p2p.schedule;
 
 import java.util.List;
 
-/** Ends the runs of a node that is about to stop: it waits for them, then interrupts them, then gives up. On the loop. */
+/** Drains the runs of a stopping node: waits for them, then interrupts them, then abandons them. On the loop. */
 final class Retirement {
 
     /** How long a run may take to end after it was interrupted. */
@@ -11,7 +11,7 @@ final class Retirement {
     private final long timeoutMillis;
     private boolean underWay;
 
-    /** When runs under way are interrupted. */
+    /** When runs in progress are interrupted. */
     private long interruptAt = Long.MAX_VALUE;
 
     /** Until when the node waits for the end of interrupted runs. */
@@ -32,7 +32,7 @@ final class Retirement {
         return Math.min(interruptAt, giveUpAt);
     }
 
-    /** Returns true once, when no run is under way any more. */
+    /** Returns true once, when no run is in progress any more. */
     boolean look(List<Progress> all, long now) {
         if (!underWay) {
             return false;

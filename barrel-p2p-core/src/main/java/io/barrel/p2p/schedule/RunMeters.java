@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
-/** How long runs took and how late they began, in any number of registries. Any thread. */
+/** Meters for the duration and the lateness of runs, in any number of registries. Any thread. */
 final class RunMeters {
 
     private final String prefix;
@@ -55,7 +55,7 @@ final class RunMeters {
     /**
      * Runs an occurrence on the calling thread, and measures that.
      *
-     * @param node tells the time
+     * @param node provides the clocks
      * @param scheduledFor its time, in milliseconds since 1970
      * @param attempt the number of the attempt, from 1
      */

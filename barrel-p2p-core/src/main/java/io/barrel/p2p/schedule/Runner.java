@@ -5,7 +5,7 @@ import io.barrel.p2p.replica.Standing;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * The node that runs a job.
+ * The node and incarnation that runs an occurrence.
  *
  * @param node its name
  * @param life its incarnation
@@ -26,7 +26,7 @@ record Runner(NodeId node, long life, long since) {
     /**
      * How long to wait for the end of the run; {@link Long#MAX_VALUE} if its node is alive. On the loop.
      *
-     * @param incarnation the present one of the node that asks
+     * @param incarnation the current incarnation of the local node
      */
     long graceMillis(PartPorts ports, long incarnation) {
         Standing standing = node.equals(ports.self())

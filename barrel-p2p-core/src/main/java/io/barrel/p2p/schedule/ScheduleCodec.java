@@ -189,7 +189,7 @@ final class ScheduleCodec {
         return NodeId.of(entry.version().substring(NUMBERS).toStringUtf8());
     }
 
-    /** What is left of a reminder that is over: a cancellation with the same version, which every release can read. */
+    /** What is left of a finished reminder: a cancellation with the same version, which every release can read. */
     static ReplicaEntry tombstone(ReplicaEntry entry) {
         ReminderValue value =
                 value(JobState.CANCELLED).setForgottenFrom(forgottenFrom(entry)).build();

@@ -28,13 +28,13 @@ sealed interface ScheduleCommand extends Command {
     /** A run has ended. */
     record Ended(String job, long scheduledFor, int attempt, Result result) implements ScheduleCommand {}
 
-    /** The wall clock was set, so check at once which jobs are due. */
+    /** The wall clock was changed: check at once which jobs are due. */
     record Look() implements ScheduleCommand {}
 
-    /** Another node wants these entries to be on the disk of this one. */
+    /** Another node requests that these entries are stored on the disk of this one. */
     record Hold(NodeId from, List<ReplicaEntry> entries) implements ScheduleCommand {}
 
-    /** This node is about to stop: begin no new runs, and wait for those under way. */
+    /** This node is about to stop: begin no new runs, and wait for those in progress. */
     record Retire() implements ScheduleCommand {}
 
     @Override

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topic the kind of schedule, without the character 0; {@link ScheduleCodec#JOBS} for jobs
  * @param name the name of the job
- * @param revision when its definition was written: a stamp of the writer's clock
+ * @param revision when its definition was written: a timestamp of the writer's clock
  * @param step how often the state has been written since then, unsigned
  * @param writer the node that wrote it last
  * @param forgottenFrom when all nodes forget the job or archive the reminder, in milliseconds since 1970; 0 for never

@@ -4,11 +4,11 @@ import io.barrel.p2p.replica.PartNotice;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the client what to do for the jobs of this node. Times are in milliseconds since 1970. */
+/** A notice to the client about the jobs of this node. Times are in milliseconds since 1970. */
 sealed interface ScheduleNotice extends PartNotice {
 
     /**
-     * Work out what follows for a job, and answer with {@link ScheduleCommand.Planned}.
+     * Compute the plan of a job, and respond with {@link ScheduleCommand.Planned}.
      *
      * @param after the last tick that is finished, as in {@link Plan#of}
      * @param former the recurrence before the present one, if ticks of it are open

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Accepts all well-formed entries. At the time that an entry names, a job expires, and a reminder that is over is
- * archived.
+ * The replica policy for schedules: accepts all well-formed entries. At the time that an entry names, a job expires
+ * and a finished reminder is archived.
  */
 final class SchedulePolicy implements ReplicaPolicy, DurableRules {
 
-    /** The heap for the decoded state of a reminder or job, and for its place in the agendas. */
+    /** The heap for the decoded state of a reminder or job, and for its place in the deadline queues. */
     private static final int OVERHEAD = 550;
 
     private final HybridClock clock;
@@ -62,7 +62,7 @@ final class SchedulePolicy implements ReplicaPolicy, DurableRules {
         return from != 0 && wallMillis.getAsLong() > from;
     }
 
-    /** Whether a reminder does not come again. */
+    /** Whether a reminder will not fire again. */
     @Override
     public boolean isRemoval(ReplicaEntry entry) {
         return !ScheduleCodec.isJob(entry) && ScheduleCodec.forgottenFrom(entry) != 0;

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScheduleReplica implements DurablePart {
 
-    /** Its name as a part of a node. */
+    /** The name of this replicated state. */
     public static final String NAME = ScheduleCodec.REPLICA;
 
     /** The shortest time for which a job that no node has is kept. */

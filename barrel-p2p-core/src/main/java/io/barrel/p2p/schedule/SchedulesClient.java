@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The jobs of a node. It keeps them while the node is stopped and started again. Any thread. */
+/** Implements {@link Schedules}. Jobs stay registered across restarts of the node. Any thread. */
 public final class SchedulesClient implements Schedules, Capability {
 
     private static final Logger log = LoggerFactory.getLogger(SchedulesClient.class);
@@ -188,7 +188,7 @@ public final class SchedulesClient implements Schedules, Capability {
     }
 
     /**
-     * Runs code of the application on a thread for jobs.
+     * Runs application code on a thread for jobs.
      *
      * @throws RejectedExecutionException if there are too many tasks, or the node does not run
      */
@@ -222,11 +222,12 @@ public final class SchedulesClient implements Schedules, Capability {
     }
 
     /**
-     * Begins no more runs of jobs and of handlers of reminders until the next start, and waits for those under way. If
-     * they take too long, it interrupts them, and other nodes run them again.
+     * Begins no more runs of jobs and of handlers of reminders until the next start, and waits for those in progress.
+     * If they take too long, it interrupts them, and other nodes run them again.
      *
-     * @param handlesReminders whether handlers of reminders may be at work, which end in the same way
-     * @return completes when no run is under way; at once if the node is stopped. The same as before while that lasts
+     * @param handlesReminders whether handlers of reminders may be running, which end in the same way
+     * @return completes when no run is in progress; at once if the node is stopped. The same as before while that
+     * lasts
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the future that completes later is returned
     public CompletableFuture<Void> retire(boolean handlesReminders) {
@@ -261,7 +262,7 @@ public final class SchedulesClient implements Schedules, Capability {
             }
         } else if (notice instanceof ScheduleNotice of) {
             if (of instanceof ScheduleNotice.Asked asked) {
-                // If this is rejected, the question is asked again later.
+                // If this is rejected, the plan is requested again later.
                 think(() -> answer(asked));
             } else if (of instanceof ScheduleNotice.PauseLost lost) {
                 log.atWarn()

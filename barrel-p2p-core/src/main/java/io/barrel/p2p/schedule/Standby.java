@@ -5,7 +5,7 @@ import io.barrel.p2p.replica.PartPorts;
 import io.barrel.p2p.replica.Standing;
 import java.util.List;
 
-/** A job of this node while other nodes have a later definition. Decides when this node takes it back. On the loop. */
+/** A local job on standby while other nodes have a later definition. Decides when to take it back. On the loop. */
 final class Standby {
 
     /** After this time, a definition that no other node has is replaced by that of this node. */
@@ -20,7 +20,7 @@ final class Standby {
     private final PartPorts ports;
     private final long beganWall;
 
-    /** When a node with the other definition was last seen to be well. */
+    /** When a node with the other definition was last seen unsuspected. */
     private long attendedWall;
 
     private long aloneSince = Long.MAX_VALUE;

@@ -2,7 +2,7 @@ package io.barrel.p2p.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/** A job or a reminder that this node may have to run, and what it does about it. On the loop. */
+/** The local scheduling state of a job or a reminder that this node may have to run. On the loop. */
 class Task {
 
     final String name;
@@ -14,7 +14,7 @@ class Task {
     /** Whether this node has the seat that decides who runs it. */
     boolean held;
 
-    /** The question that the client has not answered yet; null if there is none. */
+    /** The plan request to which the client has not responded yet; null if there is none. */
     @Nullable
     Question question;
 
@@ -25,11 +25,11 @@ class Task {
     long missingSince = Long.MAX_VALUE;
 
     /**
-     * A question to the client: what follows after a tick?
+     * A request to the client for the plan after a tick.
      *
      * @param after the last tick that is finished
      * @param about the entry at that time; null if there was none
-     * @param at when it was asked
+     * @param at when it was requested
      */
     record Question(long after, @Nullable ScheduleEntry about, long at) {}
 

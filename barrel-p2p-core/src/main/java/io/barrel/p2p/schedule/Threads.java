@@ -1,9 +1,9 @@
 package io.barrel.p2p.schedule;
 
 /**
- * Counts the threads for jobs and reminders that are taken. Their users are the jobs of a node, taken together, and each
- * topic that it handles. So that a slow user does not hold up the others, a quarter of the threads is kept for those that
- * have none. On the loop.
+ * Shares the threads for jobs and reminders among their users: the jobs of a node, taken together, and each topic that
+ * it handles. So that a slow user does not starve the others, a quarter of the threads is reserved for users that have
+ * none. On the loop.
  */
 final class Threads {
 
@@ -18,7 +18,7 @@ final class Threads {
         this.most = most;
     }
 
-    /** A user comes (1) or goes (-1). */
+    /** A user is added (1) or removed (-1). */
     void users(int change) {
         users += change;
     }

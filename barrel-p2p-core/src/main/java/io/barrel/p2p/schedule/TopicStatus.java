@@ -1,6 +1,5 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.schedule.ReminderMeters.Condition;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.Collection;
@@ -14,7 +13,7 @@ public final class TopicStatus {
 
     private final String topic;
     private final List<NodeId> nodes;
-    private final Map<Condition, Long> counts = new EnumMap<>(Condition.class);
+    private final Map<ReminderCondition, Long> counts = new EnumMap<>(ReminderCondition.class);
     private final long next;
     private final long overrunning;
     private final List<JobRun> lastRuns;
@@ -31,7 +30,7 @@ public final class TopicStatus {
         long first = 0;
         for (ScheduleEntry reminder : reminders) {
             JobState state = reminder.state();
-            Condition condition = state == null ? null : Condition.of(state, wallMillis);
+            ReminderCondition condition = state == null ? null : ReminderCondition.of(state, wallMillis);
             if (state != null && condition != null) {
                 counts.merge(condition, 1L, Long::sum);
                 long time = state.next();
@@ -57,17 +56,17 @@ public final class TopicStatus {
 
     /** How many reminders are to come, without those that are overdue. */
     public long waiting() {
-        return count(Condition.WAITING);
+        return count(ReminderCondition.WAITING);
     }
 
     /** How many should have come more than a minute ago: no node handles them, or all are busy. */
     public long overdue() {
-        return count(Condition.OVERDUE);
+        return count(ReminderCondition.OVERDUE);
     }
 
     /** How many were given up, and are kept until {@link Reminders#comeNow} or {@link Reminders#cancel}. */
     public long failed() {
-        return count(Condition.FAILED);
+        return count(ReminderCondition.FAILED);
     }
 
     /** How many of those that are to come have a handler at work that {@linkplain ReminderStatus#isOverrunning takes too long}. */
@@ -75,7 +74,7 @@ public final class TopicStatus {
         return overrunning;
     }
 
-    private long count(Condition condition) {
+    private long count(ReminderCondition condition) {
         return counts.getOrDefault(condition, 0L);
     }
 

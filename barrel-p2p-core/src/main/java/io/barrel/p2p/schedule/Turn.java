@@ -1,7 +1,7 @@
 package io.barrel.p2p.schedule;
 
 /**
- * The occurrence of a job that runs now or is next. Times are in milliseconds since 1970; 0 means none.
+ * State of the current or next occurrence of a job. Times are in milliseconds since 1970; 0 means none.
  *
  * @param scheduledFor its time
  * @param following the time of the occurrence after it; known once the first attempt begins

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The fixed bytes of {@link AuthMessage}s: big-endian, every length exact, nothing after the last field. */
+/** The binary encoding of {@link AuthMessage}s: big-endian, every length exact, nothing after the last field. */
 final class AuthCodec {
 
     /** Bytes of the length in front of every message. */
@@ -26,7 +26,7 @@ final class AuthCodec {
     private static final int PROOF = 0x08;
     private static final int SESSION = 0x09;
 
-    /** Room for the HELLO of another version, so that it is refused for its version. */
+    /** Large enough for the HELLO of another version, so that it is refused for its version. */
     private static final int MAX_HELLO = 1024;
 
     private static final int MAX_REASON = 64;

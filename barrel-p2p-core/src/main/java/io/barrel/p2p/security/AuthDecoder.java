@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream of bytes into {@link AuthMessage}s. Keeps at most one message, and allocates memory for it only after
- * checking that its type can have that length.
+ * Decodes a byte stream into {@link AuthMessage}s. Buffers at most one message, and allocates memory for it only
+ * after checking that its type can have that length.
  */
 final class AuthDecoder {
 

@@ -29,7 +29,7 @@ sealed interface AuthMessage {
     /** 04: the sender accepts the receiver's identity. */
     record Ok() implements AuthMessage {}
 
-    /** 05: the sender gives up; a word of {@link io.barrel.p2p.wire.AuthFailure}, or one of a later version. */
+    /** 05: the sender aborts; a reason code of {@link io.barrel.p2p.wire.AuthFailure}, or one of a later version. */
     record Fail(String reason) implements AuthMessage {}
 
     /** 06: how the sender's key followed from earlier ones. */

@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.AuthFailure;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the transport needs of the node to authenticate connections. Called on the loop; answers are given on the loop. */
+/** The node's callbacks for authenticating connections. Called on the loop; results are delivered on the loop. */
 public interface Authenticator extends Handshake.Factory {
 
     /**

@@ -23,7 +23,7 @@ final class ChannelBinding {
         this.peer = peerCertificate;
     }
 
-    /** Whether both ends presented the same certificate, so that nothing tells them apart. */
+    /** Whether both ends presented the same certificate, so that they are indistinguishable. */
     boolean sameCertificate() {
         return Arrays.equals(local, peer);
     }

@@ -3,7 +3,10 @@ package io.barrel.p2p.security;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.text.WrittenText;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.Arrays;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** The secret that all nodes of a cluster share. Its text never appears in {@code toString}, logs or errors. */
 public final class Cookie {
@@ -45,8 +48,15 @@ public final class Cookie {
         return !WrittenText.strip(text).equals(text);
     }
 
-    byte[] secret() {
-        return secret.clone();
+    /** A new HMAC-SHA-256 with this cookie as its key. */
+    Mac newMac() {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret, "HmacSHA256"));
+            return mac;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has HmacSHA256", e);
+        }
     }
 
     @Override

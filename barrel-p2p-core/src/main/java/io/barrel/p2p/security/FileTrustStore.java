@@ -51,9 +51,9 @@ public final class FileTrustStore implements TrustStore {
     }
 
     /**
-     * To be called when a clock that was ahead has been corrected: pins that were made meanwhile get the present time.
-     * The time up to which a succession was followed does not change, because it comes from the peer's clock. Durable
-     * on return, unless writing fails, which is logged.
+     * To be called when a clock that was ahead has been corrected: pins that were made meanwhile get the current
+     * time. The time up to which a succession was followed does not change, because it comes from the peer's clock.
+     * Durable on return, unless writing fails, which is logged.
      */
     public synchronized void correctDates() {
         Instant now = clock.instant();
@@ -77,7 +77,7 @@ public final class FileTrustStore implements TrustStore {
     /**
      * Reads the pins, and creates the directory if there is none.
      *
-     * @param maxPins the most pins it takes
+     * @param maxPins the maximum number of pins
      * @throws NodeStartException if a file is damaged, unclear, or cannot be read or written
      * @throws InvalidConfigurationException if there are more pins than {@code maxPins}
      */

@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.AuthFailure;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to a handshake. */
+/** The inputs of the handshake state machine. */
 public sealed interface HandshakeInput {
 
     /**
@@ -34,6 +34,6 @@ public sealed interface HandshakeInput {
      */
     record PinStored(@Nullable AuthFailure refusal) implements HandshakeInput {}
 
-    /** The time for the handshake is used up. */
+    /** The handshake has timed out. */
     record BudgetExpired() implements HandshakeInput {}
 }

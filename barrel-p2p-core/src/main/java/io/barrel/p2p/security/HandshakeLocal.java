@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What all handshakes of this node share, with its present identity and session. */
+/** The local side of a handshake: configuration, trust store, and the node's current identity and session. */
 record HandshakeLocal(
         AuthConfig config,
         CookieOnlyNodes cookieOnlyNodes,

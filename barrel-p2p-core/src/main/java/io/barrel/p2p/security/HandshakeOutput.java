@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a handshake wants done. */
+/** The outputs of the handshake state machine. */
 public sealed interface HandshakeOutput {
 
     /**
@@ -38,7 +38,7 @@ public sealed interface HandshakeOutput {
     record Established(AuthenticatedPeer peer) implements HandshakeOutput {}
 
     /**
-     * Failed. If the peer is to be told, a FAIL was sent before; close the connection once it is written.
+     * Failed. If the peer is to be notified, a FAIL was sent before; close the connection once it is written.
      *
      * @param reason the word for logs, metrics and the event
      * @param node the name the peer claimed; null if it did not get that far

@@ -6,14 +6,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is particular to one connection.
+ * The per-connection parameters of a handshake.
  *
  * @param role whether this node dialled
  * @param expected who was dialled by name; null when any node may answer, or for a server
  * @param replaces the id of the link that is replaced, 0 for none
  * @param localCertificate DER of the certificate this end presented; null if unknown, which fails the handshake
  * @param peerCertificate DER of the certificate the peer presented; null if it presented none, which fails the handshake
- * @param peerAddress where the peer's packets come from, which this node tells it; null if they come over other nodes or a relay
+ * @param peerAddress the peer's observed address, which is reported to it; null if other nodes or a relay are in
+ * between
  * @param refusedCookies those that the peer refused when it was dialled a moment ago; see {@link HandshakeOutput.CookieRefused}
  */
 @SuppressWarnings("ArrayRecordComponent") // handed over once, never compared

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HandshakeReports {
 
-    /** The most peers that are waited for; a refusal of another one is reported at once. */
+    /** Maximum number of peers with deferred refusals; a refusal of another one is reported at once. */
     static final int MAX_PEERS = 1_024;
 
     private final ObjLongConsumer<Runnable> later;

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Makes the handshakes of one node. Identity and session are asked for once per handshake, at its creation, so a rotated
+ * Creates the handshakes of one node. Identity and session are read once per handshake, at its creation, so a rotated
  * key is used from the next one on. Confined to the node's loop.
  */
 public final class Handshakes implements Handshake.Factory {

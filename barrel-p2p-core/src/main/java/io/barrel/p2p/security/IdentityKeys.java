@@ -18,8 +18,9 @@ import java.util.Arrays;
  * The identity of a node on disk: {@code node.key} and {@code node.pub}, 32 raw bytes each (RFC 8032), and
  * {@code succession}. Any thread may read; changes block on the disk and are not safe for use by several threads.
  *
- * <p>A change writes the new link of the succession first, then the pair: a link to a key that was never used does no
- * harm, because {@link SuccessionChain#endingAt} leaves it out, but a key without its link would be unknown to peers.
+ * <p>A change writes the new link of the succession first, then the pair: a link to a key that was never used is
+ * harmless, because {@link SuccessionChain#endingAt} leaves it out, but a key without its link would be unknown to
+ * peers.
  */
 final class IdentityKeys {
 
@@ -116,7 +117,7 @@ final class IdentityKeys {
         return true;
     }
 
-    /** The identity of that key: the present one, or one that was replaced. */
+    /** The identity of that key: the current one, or one that was replaced. */
     private NodeIdentity identity(PublicKey key) throws IOException {
         if (identity().publicKey().equals(key)) {
             return identity();

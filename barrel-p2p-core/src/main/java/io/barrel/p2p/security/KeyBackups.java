@@ -17,7 +17,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The pairs of files that were replaced, each in a directory named after the time. Not safe for use by several threads. */
+/**
+ * Backups of replaced key pairs, each in a directory named after its timestamp. Not safe for use by several threads.
+ */
 final class KeyBackups {
 
     private static final DateTimeFormatter NAME =

@@ -189,7 +189,7 @@ final class KeyPairFiles {
     }
 
     /**
-     * The pair that was replaced last: the newest backup that holds another one than the present one.
+     * The pair that was replaced last: the newest backup that holds another one than the current one.
      *
      * @throws IllegalStateException if there is none
      * @throws NodeStartException if it cannot be read, is open to others or not complete

@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cookies that a node accepts, and which of them its peers have, because a new cookie reaches one node after the
- * other. Confined to the loop.
+ * The cookies that a node accepts, and which one each peer uses, because a new cookie is rolled out node by node.
+ * Confined to the loop.
  */
 final class KnownCookies {
 
-    /** The most peers whose cookie is remembered; the one met longest ago is forgotten first. */
+    /** The maximum number of peers whose cookie is remembered; the one met longest ago is forgotten first. */
     static final int MAX_PEERS = 4_096;
 
     private final Cookie present;
@@ -65,7 +65,7 @@ final class KnownCookies {
         remember(peer, cookie);
     }
 
-    /** That peer has stopped. When it comes back, it was started after this node and so has the present cookie. */
+    /** That peer has stopped. When it comes back, it was started after this node and so has the current cookie. */
     void ended(NodeId peer) {
         remember(peer, present);
     }

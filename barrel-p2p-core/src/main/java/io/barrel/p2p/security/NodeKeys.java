@@ -44,7 +44,7 @@ public final class NodeKeys implements KeyRotation {
      * @param certDir where the certificate is, another directory
      * @param source where the certificate comes from instead; null for that directory
      * @param naming the node's name, which may depend on its identity; the subject of a new certificate
-     * @param clock tells the time of new certificates and backups
+     * @param clock dates new certificates and backups
      * @param random makes new keys
      * @throws NodeStartException if a pair is damaged, incomplete, mixed up, open to others or cannot be written
      * @throws InvalidConfigurationException if both directories are the same

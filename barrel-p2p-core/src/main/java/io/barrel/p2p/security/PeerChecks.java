@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node requires of a peer. Each check returns, or throws a {@link HandshakeException} whose detail names the
- * values of both sides.
+ * Validates a peer during the handshake. Each check returns, or throws a {@link HandshakeException} whose detail
+ * names the values of both sides.
  */
 record PeerChecks(HandshakeLocal local) {
 
@@ -146,7 +146,7 @@ record PeerChecks(HandshakeLocal local) {
     }
 
     /**
-     * When the peer changed to its present key, if that is later than known; the new key's signature is enough to
+     * When the peer changed to its current key, if that is later than known; the new key's signature is enough to
      * believe it.
      */
     private @Nullable Instant newest(SuccessionChain offered, NodeId node, long after, long now) {
@@ -237,7 +237,7 @@ record PeerChecks(HandshakeLocal local) {
                         + " auth.enabled=false: both ends must agree");
     }
 
-    /** The time is used up; a peer that the policies have not decided on is refused. */
+    /** The handshake has timed out; a peer that the policies have not decided on is refused. */
     HandshakeException budgetExpired(HandshakeState awaited) {
         return awaited == HandshakeState.ADMISSION
                 ? new HandshakeException(

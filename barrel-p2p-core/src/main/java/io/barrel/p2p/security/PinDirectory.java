@@ -56,8 +56,8 @@ final class PinDirectory {
     /**
      * A directory that was not read.
      *
-     * @param many from so many pins on, that many new ones are added to the index before it is replaced: until then it does
-     *     not tell when the others were seen last
+     * @param many from this number of pins on, up to as many new ones are appended to the index before it is
+     * rewritten: until then it does not record when the others were last seen
      */
     PinDirectory(SecureFiles files, Path directory, int maxIndexBytes, int many) {
         this.files = files;
@@ -226,7 +226,7 @@ final class PinDirectory {
     /**
      * Removes a pin, durably.
      *
-     * @param before the present pins, including that one
+     * @param before the current pins, including that one
      */
     void remove(NodeId node, Map<NodeId, Pin> before) throws IOException {
         Path file = fileOf(node);

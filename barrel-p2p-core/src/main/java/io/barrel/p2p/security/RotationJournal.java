@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision to replace a pair of files: once it is on the disk the new pair is the one that counts.
+ * The commit record of a key rotation: once it is on disk, the new pair is the valid one.
  *
  * @param secret fingerprint of the new private file
  * @param open fingerprint of the new public file
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RotationJournal(String secret, String open, @Nullable String backup) {
 
-    /** The most bytes a journal has. */
+    /** The maximum number of bytes a journal has. */
     static final int MAX_BYTES = 512;
 
     static final String HEADER = "barrel-p2p rotation 1";

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 record SuccessionChain(List<SuccessionLink> links) {
 
-    /** The most links that are kept and offered; older ones are forgotten. */
+    /** The maximum number of links that are kept and offered; older ones are forgotten. */
     static final int MAX_LINKS = 16;
 
     static final SuccessionChain NONE = new SuccessionChain(List.of());

@@ -15,10 +15,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the trust store knows of its pins beside the keys: a header line, then per pin a line with the tab-separated fields
- * name, file, addedAt, lastSeen ({@code -} for never), source, fingerprint, followed ({@code -} for never) and predecessors
- * (between commas, {@code -} for none). A last line without its end does not count: the node or the
- * host ended while it was added.
+ * The format of the trust store's index: a header line, then per pin a line with the tab-separated fields name, file,
+ * addedAt, lastSeen ({@code -} for never), source, fingerprint, followed ({@code -} for never) and predecessors
+ * (comma-separated, {@code -} for none). An unterminated last line is ignored: the node or the host crashed while it
+ * was appended.
  */
 final class TrustIndex {
 
@@ -70,7 +70,7 @@ final class TrustIndex {
         }
     }
 
-    /** The most bytes that an index of that many pins has. */
+    /** The maximum number of bytes that an index of that many pins has. */
     static int maxBytes(int pins) {
         return (int) Math.min(Integer.MAX_VALUE - 64, (pins + 1L) * MAX_LINE);
     }
@@ -88,7 +88,7 @@ final class TrustIndex {
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Whether the last line has its end. */
+    /** Whether the last line is terminated. */
     static boolean isWhole(byte[] bytes) {
         return bytes.length > 0 && bytes[bytes.length - 1] == '\n';
     }

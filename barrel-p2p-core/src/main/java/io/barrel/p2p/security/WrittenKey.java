@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 
 /**
- * A public key as people keep it: 32 raw bytes, Base64 of them, or the DER and PEM that other tools write (RFC 8410).
- * Private keys are recognized as far as their form shows it.
+ * Parses a public key in its common formats: 32 raw bytes, Base64 of them, or the DER and PEM that other tools write
+ * (RFC 8410). Private keys are recognized as far as their format shows it.
  */
 final class WrittenKey {
 

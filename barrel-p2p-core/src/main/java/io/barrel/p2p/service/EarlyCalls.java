@@ -20,8 +20,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls of a node that has just started and does not know yet which members offer the service. They are made when it knows,
- * or when it is clear that it will not; the calls of one service are made in order. Any thread.
+ * Defers the service calls of a node that has just started and does not know yet which members offer the service. They
+ * are made when it knows, or when it is clear that it will not; the calls of one service are made in order. Any
+ * thread.
  */
 final class EarlyCalls {
 

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** A call of a service. It tries one instance after the other, as long as none may have handled it and there is time left. */
+/** A service call with failover: tries the instances in turn, while none may have handled it and time is left. */
 final class ServiceCall {
 
     /** How many instances are tried. If none of them handled the call, the reason is probably not one of the instances. */
@@ -41,7 +41,7 @@ final class ServiceCall {
     private volatile @Nullable Attempt current;
 
     /**
-     * A request that is under way.
+     * A request that is in progress.
      *
      * @param last whether no other instance will be tried after it
      */

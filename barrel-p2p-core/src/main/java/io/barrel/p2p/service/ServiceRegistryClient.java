@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The registry of a node that may be started and stopped. After a restart the node offers its services again. Any thread. */
+/** Implements {@link ServiceRegistry}. After a restart the node offers its services again. Any thread. */
 public final class ServiceRegistryClient implements ServiceRegistry, LocalServices, Capability {
 
     /** How long after the start the first contact may be dialled: its name is looked up before. */

@@ -36,13 +36,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceReplica extends OwnedPart {
 
-    /** Its name as a part of a node. */
+    /** The name of this replicated state. */
     public static final String NAME = "barrel_p2p:services";
 
-    /** When a member changes, so many of its services are updated before the loop does other work: about a millisecond. */
+    /** When a member changes, this many of its services are updated before the loop yields: about a millisecond. */
     static final int PORTION = 128;
 
-    /** Time between two portions, in milliseconds. The loop does not read from the network while a task is due at once. */
+    /**
+     * Time between two batches, in milliseconds. The loop does not read from the network while a task is due at once.
+     */
     static final long PAUSE = 1;
 
     private final ServiceView view;
@@ -105,7 +107,7 @@ public final class ServiceReplica extends OwnedPart {
         return said != null && said.value() != null;
     }
 
-    /** The time of day may have been ahead when it was said first. */
+    /** The wall clock may have been ahead when it was first published. */
     @Override
     protected ByteString again(String service, ByteString value) {
         ServiceEntry entry = ServiceCodec.read(new OwnedEntry(service, ports().self(), 0, 0, value));
@@ -122,7 +124,7 @@ public final class ServiceReplica extends OwnedPart {
         showStale();
     }
 
-    /** Shows some of them. The others follow with the next inputs, of which one is ordered here. */
+    /** Refreshes one batch. The rest follows with the next inputs, one of which is scheduled here. */
     private void showStale() {
         Iterator<Offered> next = stale.iterator();
         for (int shown = 0; shown < PORTION && next.hasNext(); shown++) {

@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls that wait for one of a few threads, in their order. It bounds how many threads of a shared executor one method of
- * one listener takes. A call that already waits is not added again. Any thread.
+ * A FIFO queue of listener calls with a bounded number of workers. It limits how many threads of a shared executor one
+ * method of one listener takes. A call that is already queued is not added again. Any thread.
  */
 final class CallQueue {
 

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The calls of one group's listener: their threads, and the log of those that fail or are late. Each method has a queue
- * of its own, so that {@code lost} does not wait behind slow calls of {@code releasing}. Any thread.
+ * Invokes the listener of one group, and logs calls that fail or time out. Each method has its own queue, so that
+ * {@code lost} does not wait behind slow calls of {@code releasing}. Any thread.
  */
 final class GroupCalls {
 

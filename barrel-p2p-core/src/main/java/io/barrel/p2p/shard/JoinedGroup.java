@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How this node takes part in one group. Any thread. */
+/** Implements {@link ShardGroup}: maps the seats that this node holds in one group to partitions. Any thread. */
 final class JoinedGroup implements ShardGroup, SeatListener {
 
     private static final Logger log = LoggerFactory.getLogger(JoinedGroup.class);

@@ -9,16 +9,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition on this node, over all the times that the node gets it. Decides which method of the listener is to be
- * called next. The calls come one after the other, except that {@code lost} does not wait for {@code releasing}. Any
- * thread.
+ * The state machine of one partition on this node, across all its acquisitions. Decides which listener method is
+ * called next. Calls are sequential, except that {@code lost} does not wait for {@code releasing}. Any thread.
  */
 final class OwnPartition {
 
     /** How long a hand-over waits for {@code lost} to return. */
     static final long LOST_MILLIS = 1_000;
 
-    /** The pause after {@code acquired} has failed; twice as long after each further failure. */
+    /** The backoff after {@code acquired} has failed; it doubles with each further failure. */
     private static final long RETRY_MILLIS = 1_000;
 
     private static final long MAX_RETRY_MILLIS = 30_000;
@@ -51,7 +50,7 @@ final class OwnPartition {
     /** The fence with which the partition is handed over when {@code lost} has returned. */
     private @Nullable Fence handOver;
 
-    /** The latest pause after a failure of {@code acquired}; 0 if the latest call succeeded. */
+    /** The latest backoff after a failure of {@code acquired}; 0 if the latest call succeeded. */
     private long retryMillis;
 
     private CompletableFuture<Void> finished = CompletableFuture.completedFuture(null);
@@ -121,7 +120,7 @@ final class OwnPartition {
         advance();
     }
 
-    /** Has the listener finish with the partition, and then hands it over. */
+    /** Requests the listener to release the partition, and then hands it over. */
     synchronized void release() {
         if (phase == Phase.GRANTED) {
             released();
@@ -131,7 +130,7 @@ final class OwnPartition {
         advance();
     }
 
-    /** Takes back {@link #release}, unless the call has begun. */
+    /** Cancels {@link #release}, unless the call has started. */
     synchronized void keep() {
         moves = false;
     }

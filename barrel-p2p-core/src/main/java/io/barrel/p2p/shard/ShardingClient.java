@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-/** The shards of a node. It keeps its groups while the node is stopped and started again. Any thread. */
+/** Implements {@link Sharding}. Groups stay joined across restarts of the node. Any thread. */
 public final class ShardingClient implements Sharding, Capability {
 
     private static final GroupNames NAMES = new GroupNames("shards:", "a group", MAX_NAME);

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * Changes that are written together, the last one of each key, and the requests that wait for them. An entry that is
- * added and deleted before it was written leaves nothing: otherwise the batch would grow for as long as the disk fails.
- * On the loop.
+ * The changes of one transaction, the last one of each key, and the requests that wait for them. An entry that is
+ * added and deleted before it was written leaves nothing: otherwise the batch would grow for as long as the disk
+ * fails. On the loop.
  */
 final class Batch {
 
@@ -27,7 +27,7 @@ final class Batch {
     private final Deque<Aside> toSetAside = new ConcurrentLinkedDeque<>();
     private long bytes;
 
-    /** Entries of a part that go to a file of their own, before the changes delete them. */
+    /** Entries of a replicated state that go to a file of their own, before the changes delete them. */
     record Aside(String part, List<ReplicaEntry> entries) {}
 
     private record Place(String part, ByteString key) {}
@@ -77,7 +77,7 @@ final class Batch {
         toSetAside.addAll(later.toSetAside);
     }
 
-    /** What is to be set aside; who has written the first removes it. */
+    /** The entries to set aside; the caller removes the head once it has written it. */
     Deque<Aside> toSetAside() {
         return toSetAside;
     }
@@ -94,12 +94,12 @@ final class Batch {
         return taken;
     }
 
-    /** Whether it has a change of that part. */
+    /** Whether it has a change of that replicated state. */
     boolean concerns(String part) {
         return parts.contains(part);
     }
 
-    /** Whether somebody waits until it is written. */
+    /** Whether a request waits for this batch. */
     boolean isAwaited() {
         return !requests.isEmpty();
     }

@@ -7,7 +7,7 @@ import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.schedule.ScheduleReplica;
 import java.util.function.ToLongFunction;
 
-/** The parts of a running node that are kept on disk, taken together. Any thread. */
+/** The combined synchronization status of the replicated states that are kept on disk. Any thread. */
 public record DurableParts(SyncView maps, SyncView reminders) {
 
     /** Those of a node. */
@@ -17,7 +17,7 @@ public record DurableParts(SyncView maps, SyncView reminders) {
                 node.part(ScheduleReplica.NAME, DurablePart.class).sync());
     }
 
-    /** What the log calls the content of a part. */
+    /** What the log calls the content of a replicated state. */
     public static String noun(String part) {
         return part.equals(MapsReplica.NAME) ? "maps" : "reminders and jobs";
     }

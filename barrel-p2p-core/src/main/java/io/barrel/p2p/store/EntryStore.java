@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 
-/** Keeps entries of replicated parts on disk. Methods may block. Used by one thread at a time. */
+/** Persists the entries of replicated states. Methods may block. Used by one thread at a time. */
 public interface EntryStore {
 
     /**
@@ -15,7 +15,7 @@ public interface EntryStore {
      *
      * @throws io.barrel.p2p.error.NodeStartException if it cannot be read, or was written by a later version
      */
-    StoreContent load();
+    StoredEntries load();
 
     /**
      * Writes changes, all or none. If it returns true, they survive a power failure.
@@ -45,7 +45,7 @@ public interface EntryStore {
      */
     void backup(Path to);
 
-    /** How many entries it holds. The notes of a part about itself, which have no key, do not count. */
+    /** How many entries it holds. The notes of a replicated state about itself, which have no key, do not count. */
     long entries();
 
     /** How many bytes they take on disk. */

@@ -117,7 +117,7 @@ final class Rows {
                 .sum();
     }
 
-    /** The entries of each part, sorted by key. */
+    /** The entries of each replicated state, sorted by key. */
     Map<String, List<ReplicaEntry>> entries() {
         if (!sorted) {
             sort();

@@ -77,9 +77,9 @@ public final class SqliteStore implements EntryStore {
     }
 
     @Override
-    public synchronized StoreContent load() {
+    public synchronized StoredEntries load() {
         if (Files.notExists(file)) {
-            return StoreContent.NOTHING;
+            return StoredEntries.NOTHING;
         }
         try {
             StagedFile.clean(files, directory);
@@ -104,7 +104,7 @@ public final class SqliteStore implements EntryStore {
                     tryToAdd(rows.repairs().iterator());
                 }
             }
-            return new StoreContent(rows.entries(), damaged);
+            return new StoredEntries(rows.entries(), damaged);
         } catch (SQLException | IOException e) {
             close();
             throw unreadable(e);

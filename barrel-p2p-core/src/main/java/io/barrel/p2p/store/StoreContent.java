@@ -7,12 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that a store had at the start.
+ * The parameter of {@link StoreStatus#opened}, public by accident.
  *
- * @param entries the entries of each part
- * @param damaged the new name of the file if it was damaged: then entries may be missing, and all must be written
- *     again; null if it was not
+ * @deprecated the node does not use it, and an application has no use for it
+ * @hidden
  */
+@Deprecated
 public record StoreContent(
         Map<String, List<ReplicaEntry>> entries, @Nullable Path damaged) {
 

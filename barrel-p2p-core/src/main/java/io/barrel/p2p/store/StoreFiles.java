@@ -69,7 +69,7 @@ public final class StoreFiles {
     }
 
     /**
-     * Writes a file with these entries of each part, with mode 0600. Durable on return.
+     * Writes a file with these entries of each replicated state, with mode 0600. Durable on return.
      *
      * @throws StoreException if it cannot be written; then no file is left
      */

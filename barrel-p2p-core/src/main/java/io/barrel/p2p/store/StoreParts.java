@@ -3,14 +3,14 @@ package io.barrel.p2p.store;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The store of a node, and what it had at the start. */
+/** The opened store of a node, and the entries that were loaded at the start. */
 public final class StoreParts {
 
     private final EntryStore store;
     private final StoreStatus status;
-    private final AtomicReference<@Nullable StoreContent> content;
+    private final AtomicReference<@Nullable StoredEntries> content;
 
-    private StoreParts(EntryStore store, StoreContent content, StoreStatus status) {
+    private StoreParts(EntryStore store, StoredEntries content, StoreStatus status) {
         this.store = store;
         this.status = status;
         this.content = new AtomicReference<>(content);
@@ -18,8 +18,8 @@ public final class StoreParts {
 
     /** Reads all entries of a store. */
     public static StoreParts open(EntryStore store, StoreStatus status) {
-        StoreContent content = store.load();
-        status.opened(content, store.entries(), store.bytes());
+        StoredEntries content = store.load();
+        status.loaded(content.damaged(), store.entries(), store.bytes());
         return new StoreParts(store, content, status);
     }
 
@@ -39,8 +39,8 @@ public final class StoreParts {
      *
      * @throws IllegalStateException at the second call
      */
-    public StoreContent takeContent() {
-        StoreContent once = content.getAndSet(null);
+    public StoredEntries takeContent() {
+        StoredEntries once = content.getAndSet(null);
         if (once == null) {
             throw new IllegalStateException("the entries of the start have been handed out already");
         }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.store;
 
+import io.barrel.p2p.machine.InternalApi;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -57,10 +58,22 @@ public final class StoreStatus {
         return bytes;
     }
 
-    /** The node has read its file. */
+    /**
+     * Overwrites this status. Public by accident.
+     *
+     * @deprecated the node updates its status itself
+     * @hidden
+     */
+    @Deprecated
     public void opened(StoreContent content, long entriesNow, long bytesNow) {
+        loaded(content.damaged(), entriesNow, bytesNow);
+    }
+
+    /** The node has read its file. */
+    @InternalApi
+    public void loaded(@Nullable Path damagedFile, long entriesNow, long bytesNow) {
         problem = null;
-        damaged = content.damaged();
+        damaged = damagedFile;
         entries = entriesNow;
         bytes = bytesNow;
     }

@@ -23,10 +23,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Passes changed entries to the store. Changes that somebody waits for are written at once, or when the disk has written
- * the former ones: so many writers share a transaction. Others are collected for {@value #GATHER_MILLIS} ms, or until
- * they have a megabyte. The loop never waits for the disk. After a failure, it tries again every second. On the loop,
- * except {@link #stored} and {@link #end}.
+ * Writes changed entries to the store, with group commit. Changes that a caller waits for are written at once, or
+ * after the transaction in flight, so many writers share a transaction. Others linger for {@value #GATHER_MILLIS} ms,
+ * or until they reach a megabyte. The loop never waits for the disk. After a failure, it retries every second. On the
+ * loop, except {@link #stored} and {@link #end}.
  */
 public final class StoreWriter {
 
@@ -43,8 +43,8 @@ public final class StoreWriter {
     static final long RETRY_MILLIS = 1_000;
 
     /**
-     * A write is acknowledged no sooner than this after it began. Stamps have milliseconds, so what the caller then does
-     * on another node has a later one.
+     * A write is acknowledged no sooner than this after it began. Timestamps have milliseconds, so what the caller
+     * then does on another node has a later one.
      */
     private static final long COMMIT_WAIT_MICROS = 1_000;
 
@@ -53,7 +53,7 @@ public final class StoreWriter {
 
     static final int DEFERRED_OTHERWISE = 512;
 
-    /** How many entries a part gets back in one turn of the loop. */
+    /** How many entries are restored in one task of the loop. */
     private static final int PORTION = 512;
 
     private static final int MAX_REQUESTS = 65_536;
@@ -109,8 +109,8 @@ public final class StoreWriter {
         this.mostWaiting = Math.min(memory, MAX_WAITING);
     }
 
-    /** Gives the parts back what they had on disk, before anything that is given to the loop later. Any thread. */
-    public void restore(StoreContent content) {
+    /** Restores the replicated states from disk, before any task that is submitted to the loop later. Any thread. */
+    public void restore(StoredEntries content) {
         content.entries().forEach((part, entries) -> {
             for (int from = 0; from < entries.size(); from += PORTION) {
                 List<ReplicaEntry> portion = entries.subList(from, Math.min(entries.size(), from + PORTION));
@@ -133,7 +133,7 @@ public final class StoreWriter {
         writeSoon();
     }
 
-    /** Has entries written to a file of their own, before the changes that follow. */
+    /** Writes entries to a separate file, before the changes that follow. */
     public void setAside(String part, List<ReplicaEntry> entries) {
         waiting.toSetAside().add(new Batch.Aside(part, entries));
         writeSoon();

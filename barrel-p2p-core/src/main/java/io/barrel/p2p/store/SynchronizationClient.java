@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** The synchronization of a node that may be started and stopped, and its meters. Any thread. */
+/** Implements {@link Synchronization} across restarts of the node, and has its meters. Any thread. */
 public final class SynchronizationClient implements Synchronization, Capability {
 
     private final Supplier<Optional<? extends PartPort>> running;

@@ -1,14 +1,15 @@
 package io.barrel.p2p.stream;
 
 /**
- * How many bytes of a stream may be under way to this node. What is more than the path holds waits there, and holds up messages. So this is what arrives in twice
- * the shortest round trip, and half a millisecond for the threads of both nodes. All times are in microseconds.
+ * The flow-control credit of a stream: how many bytes may be in flight to this node. Bytes beyond the bandwidth-delay
+ * product queue on the path and delay messages. So the credit is what arrives in twice the min round-trip time, plus
+ * half a millisecond for the threads of both nodes. All times are in microseconds.
  */
 final class Allowance {
 
     private static final long FOR_THREADS = 500;
 
-    /** For how long the speed is measured at least. */
+    /** The min duration of a throughput sample. */
     private static final long PERIOD = 10_000;
 
     /** After so many periods without a byte, everything is measured again: the path may be another one. */
@@ -21,7 +22,7 @@ final class Allowance {
     private final int most;
     private int bytes;
 
-    /** The shortest time from a notice that the other node may send more to the first byte that it sent because of that. */
+    /** The min time from a window update to the first byte that the peer sent because of it. */
     private long shortest = UNKNOWN;
 
     private boolean timing;
@@ -31,10 +32,13 @@ final class Allowance {
     private long begunAt;
     private long arrivedBefore;
 
-    /** Whether the other node could have sent more in this period. */
+    /** Whether the peer could have sent more in this period. */
     private boolean limited;
 
-    /** Whether an application was the limit in this period: that of the other node had written nothing more, or that of this one had not read. */
+    /**
+     * Whether an application was the limit in this period: that of the peer had written nothing more, or that of this
+     * one had not read.
+     */
     private boolean applicationsWaited;
 
     private long lastAt;
@@ -51,7 +55,7 @@ final class Allowance {
     }
 
     /**
-     * The other node is told that it may send more.
+     * The peer is granted more credit.
      *
      * @param before how many bytes it was allowed to send in all until now
      * @param arrived how many have arrived
@@ -79,7 +83,7 @@ final class Allowance {
      * Bytes have arrived.
      *
      * @param arrived how many in all
-     * @param more whether the other node has more, and may not send it yet
+     * @param more whether the peer has more, and may not send it yet
      * @param waits whether that is because the application has not read enough
      */
     void arrived(long arrived, boolean more, boolean waits, long now) {

@@ -5,8 +5,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
 /**
- * Memory for the bytes of streams. Blocks that have the size of a whole frame are used again, because new memory must be cleared and is not
- * in the processor's cache. Any thread.
+ * A pool of buffers for streams. Blocks of the size of a full frame are reused, because new memory must be cleared and
+ * is not in the processor's cache. Any thread.
  */
 final class Blocks {
 
@@ -18,13 +18,13 @@ final class Blocks {
 
     private final BlockingQueue<ByteBuffer> free = new ArrayBlockingQueue<>(MOST_FREE);
 
-    /** An empty buffer with room for so many bytes; what is in it does not matter. */
+    /** An empty buffer with capacity for that many bytes; its content is undefined. */
     ByteBuffer take(int bytes) {
         ByteBuffer used = bytes == WHOLE ? free.poll() : null;
         return used == null ? ByteBuffer.allocate(bytes) : used.clear();
     }
 
-    /** Takes back a buffer from {@link #take} that nobody uses from now on. */
+    /** Returns a buffer from {@link #take} that is no longer used. */
     void giveBack(ByteBuffer buffer) {
         if (buffer.capacity() == WHOLE) {
             free.offer(buffer);

@@ -6,14 +6,14 @@ import java.util.List;
 
 /**
  * Bytes of a stream that the application has written, as the frame in which they travel. They are copied on the
- * thread of the application, and kept until the other node has them.
+ * thread of the application, and kept until the peer has them.
  */
 public final class Chunk {
 
-    /** The most bytes of one: other streams of the same lane wait while it is sent. */
+    /** Max bytes of a chunk: other streams of the same lane wait while it is sent. */
     static final int MOST = 64 << 10;
 
-    /** Smaller ones that wait are put together. */
+    /** Smaller queued chunks are coalesced. */
     private static final int SMALL = 4 << 10;
 
     /** What one costs in addition to its buffer: its objects. */
@@ -68,7 +68,7 @@ public final class Chunk {
         return first;
     }
 
-    /** This one, or a copy with room for more if it is small. */
+    /** This one, or a copy with spare capacity if it is small. */
     Chunk roomy() {
         if (last || length() >= SMALL) {
             return this;
@@ -78,7 +78,7 @@ public final class Chunk {
         return copy;
     }
 
-    /** Takes the bytes of the next one in addition to its own; false if there is no room for them. */
+    /** Appends the bytes of the next one; false if they do not fit. */
     boolean join(Chunk next) {
         if (last || next.last || frame.capacity() - frame.limit() < next.length()) {
             return false;
@@ -106,7 +106,7 @@ public final class Chunk {
         return OVERHEAD + frame.capacity();
     }
 
-    /** The other node has it. */
+    /** Releases its buffer: the peer has acknowledged it. */
     void giveBack(Blocks blocks) {
         blocks.giveBack(frame);
     }

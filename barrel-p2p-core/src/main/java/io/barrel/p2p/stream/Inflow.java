@@ -8,28 +8,28 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * One direction of a stream at the node that receives: what has arrived and the application has not read. The other node may
- * send one window more than the application has read, but only so much more than has arrived as the path holds. The window grows
- * when it was the limit and the application reads everything.
+ * The receive side of a stream: the bytes that have arrived and are unread, and flow control. The peer may send one
+ * window beyond what the application has read, but at most the credit beyond what has arrived. The window grows when
+ * it was the limit and the application reads everything.
  */
 final class Inflow {
 
     /** The window of a new stream. */
     static final int FIRST_WINDOW = 256 << 10;
 
-    /** The largest window, and the most that may be under way: 20 ms at 200 MB/s, or 400 ms at 10 MB/s. */
+    /** The max window, and the max bytes in flight: 20 ms at 200 MB/s, or 400 ms at 10 MB/s. */
     static final int MAX_WINDOW = 4 << 20;
 
-    /** After which part of what it may send the other node is told of progress. */
+    /** A window update is sent after this fraction of what the peer may send. */
     private static final int PARTS = 4;
 
-    /** After how many frames it is told at the latest: small ones take more memory there than they have bytes. */
+    /** Max frames between two window updates: small ones take more memory at the peer than they have bytes. */
     private static final int MOST_UNTOLD = 256;
 
     /** The application gets so much at once, or one frame more. */
     private static final int MOST = 256 << 10;
 
-    /** Small frames are put together in blocks of this size. */
+    /** Small frames are coalesced in blocks of this size. */
     private static final int BLOCK = 8 << 10;
 
     private final BufferBudget budget;
@@ -47,7 +47,7 @@ final class Inflow {
     private long toldRead;
     private long toldLimit;
 
-    /** Its first window is told to the other node when the stream is opened, and is taken from the budget already. */
+    /** The initial window is advertised when the stream is opened, and is reserved from the budget already. */
     Inflow(BufferBudget budget) {
         this.budget = budget;
         this.window = FIRST_WINDOW;
@@ -55,9 +55,9 @@ final class Inflow {
     }
 
     /**
-     * Takes what has arrived. What was sent again is ignored, as far as it is known.
+     * Accepts received data. Retransmitted bytes that have arrived before are ignored.
      *
-     * @throws MalformedInputException if something is missing before it, or it is more than the other node may send
+     * @throws MalformedInputException if something is missing before it, or it is more than the peer may send
      */
     void receive(StreamFrame.Data data, long now) {
         ByteBuffer content = data.content().duplicate();
@@ -73,7 +73,7 @@ final class Inflow {
             add(content);
             bytes = end;
         } else {
-            // The other node may not know that it has arrived.
+            // The peer may not know that it has arrived.
             due = true;
         }
         ended |= data.last() && end == bytes;
@@ -87,7 +87,7 @@ final class Inflow {
         int length = content.remaining();
         ByteBuffer tail = blocks.peekLast();
         if (tail == null || tail.capacity() - tail.limit() < length) {
-            // Who reads at once needs no room for more.
+            // An application that reads at once needs no spare capacity.
             tail = block(tail == null ? length : Math.max(length, BLOCK)).limit(0);
             blocks.add(tail);
         }
@@ -135,7 +135,7 @@ final class Inflow {
         }
     }
 
-    /** Whether the other node must be told now how far this one is. */
+    /** Whether a window update must be sent now. */
     boolean mustTell() {
         int part = Math.max(1, Math.min(window, underWay.bytes()) / PARTS);
         return due
@@ -146,17 +146,17 @@ final class Inflow {
                 || (endTaken && toldRead < read());
     }
 
-    /** Tells it soon, if anything has changed since it was told. */
+    /** Makes a window update due, if anything has changed since the last. */
     void remind() {
         due |= toldArrived < arrived() || toldRead < read();
     }
 
-    /** Tells it soon in any case. */
+    /** Makes a window update due in any case. */
     void repeat() {
         due = true;
     }
 
-    /** What the other node is told. */
+    /** Creates the next window update, and records it as sent. */
     StreamFrame.Window tell(long id, boolean opener, long now) {
         due = false;
         untold = 0;

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Divides long writes, so that little is copied at once. If the application goes on before one is complete, the rest of it is written
- * first, so that all bytes are sent in order. Any thread.
+ * Splits long writes into chunks, so that little is copied at once. If the application continues before a write is
+ * complete, its rest is written first, so that all bytes are sent in order. Any thread.
  */
 final class LongWrites {
 
-    /** The most bytes that are written at once. */
+    /** Max bytes that are written at once. */
     private static final int MOST = 256 << 10;
 
     private final StreamLine line;
@@ -42,7 +42,7 @@ final class LongWrites {
         while (rest.hasRemaining()) {
             writePart();
             if (written.isCompletedExceptionally()) {
-                // Too much is under way: the stream fails, and takes nothing more.
+                // Too much is in flight: the stream fails, and takes nothing more.
                 rest.position(rest.limit());
             }
         }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
-/** A stream as the application has it. */
+/** The implementation of {@link PeerStream} over a {@link StreamLine}. */
 final class OpenedStream implements PeerStream {
 
     private final StreamLine line;

@@ -3,10 +3,10 @@ package io.barrel.p2p.stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to the request for a stream.
+ * The reply to the request to open a stream.
  *
  * @param refusal why there is none; null if it is accepted
- * @param window how many bytes the sender of this takes
+ * @param window the receive window of its sender, in bytes
  */
 record OpeningReply(@Nullable StreamFailure refusal, int window) {
 

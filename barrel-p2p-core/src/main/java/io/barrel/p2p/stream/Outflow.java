@@ -8,20 +8,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a stream at the node that sends: what the application wrote and the other node does not have. The room for
- * that grows while everything is under way and the application could write more.
+ * The send side of a stream: the bytes that the application wrote and the peer has not acknowledged. Its capacity
+ * grows while everything is in flight and the application could write more.
  */
 final class Outflow {
 
-    /** The room of a new stream. */
+    /** The capacity of a new stream. */
     static final int FIRST_ROOM = Inflow.FIRST_WINDOW;
 
     private static final int MAX_ROOM = Inflow.MAX_WINDOW;
 
-    /** If less than this may be under way, frames are cut to what may be sent: otherwise a whole one is soon possible. */
+    /** Below this window, frames are split to what may be sent: with a larger one a full frame soon fits. */
     private static final int LITTLE = 4 * Chunk.MOST;
 
-    /** The least to which they are cut. */
+    /** The min size to which they are split. */
     private static final int SMALLEST = 2 << 10;
 
     private final BufferBudget budget;
@@ -36,7 +36,7 @@ final class Outflow {
     private volatile long read;
     private long limit;
 
-    /** Its first room is taken from the budget already. */
+    /** The initial capacity is reserved from the budget already. */
     Outflow(BufferBudget budget) {
         this.budget = budget;
     }
@@ -81,7 +81,7 @@ final class Outflow {
         return memory < room;
     }
 
-    /** The next frame; null if there is none, or the other node does not take it yet. To be copied before the next call. */
+    /** The next frame; null if there is none, or the peer does not take it yet. To be copied before the next call. */
     @Nullable
     ByteBuffer next(long id, boolean opener) {
         Chunk chunk = waiting.peek();
@@ -124,9 +124,9 @@ final class Outflow {
     }
 
     /**
-     * The other node has told how far it is.
+     * Handles a window update of the peer.
      *
-     * @return whether it has got any further
+     * @return whether it has made progress
      * @throws MalformedInputException if it has more than was sent
      */
     boolean confirm(StreamFrame.Window window) {
@@ -151,14 +151,14 @@ final class Outflow {
         }
     }
 
-    /** There is another link: what has not arrived is sent again. */
+    /** There is a new link: the unacknowledged bytes are retransmitted. */
     void repeat() {
         while (!flight.isEmpty()) {
             waiting.addFirst(flight.removeLast());
         }
     }
 
-    /** Whether something was sent that has not arrived, as far as this node knows. */
+    /** Whether sent bytes are unacknowledged. */
     boolean isUnconfirmed() {
         return !flight.isEmpty();
     }

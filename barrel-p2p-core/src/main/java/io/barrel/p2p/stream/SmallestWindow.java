@@ -1,15 +1,16 @@
 package io.barrel.p2p.stream;
 
 /**
- * Looks for the smallest part of a window with which a full stream is as fast as with all of it: the rest would only wait on the path. It halves the window while
- * that costs little speed, and tries twice as much from time to time, because the path may have become faster. All times are in microseconds.
+ * Searches for the smallest window with which a saturated stream keeps its throughput: the rest would only queue on
+ * the path. It halves the window while that costs little throughput, and periodically probes twice as much, because
+ * the path may have become faster. All times are in microseconds.
  */
 final class SmallestWindow {
 
-    /** The least window: a dozen packets. */
+    /** The min window: a dozen packets. */
     private static final int LEAST = 16 << 10;
 
-    /** For how long the speed is measured at least, and for how many round trips. */
+    /** The min duration of a throughput sample, and its min number of round trips. */
     private static final long LEAST_TIME = 50_000;
 
     private static final int ROUND_TRIPS = 4;
@@ -23,7 +24,7 @@ final class SmallestWindow {
     /** Speeds that differ by less count as the same. */
     private static final double SAME = 0.1;
 
-    /** So often the speed must be the same before the search begins: that of a new stream still grows. */
+    /** How many samples must agree before the search begins: the throughput of a new stream still grows. */
     private static final int CALM = 3;
 
     private State state = State.WHOLE;
@@ -47,12 +48,12 @@ final class SmallestWindow {
         LARGER
     }
 
-    /** Whether all of the window may be under way. */
+    /** Whether all of the window may be in flight. */
     boolean isWhole() {
         return halvings == 0;
     }
 
-    /** The part of a window that may be under way. */
+    /** The part of a window that may be in flight. */
     int of(int window) {
         return Math.max(Math.min(window, LEAST), window >> halvings);
     }

@@ -3,10 +3,10 @@ package io.barrel.p2p.stream;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * How a stream ended early.
+ * How a stream was aborted.
  *
  * @param code of the application, for {@link StreamFailure#RESET}
- * @param byPeer whether the other node ended it
+ * @param byPeer whether the peer ended it
  */
 public record StreamEnd(StreamFailure failure, int code, boolean byPeer) {
 

@@ -2,7 +2,7 @@ package io.barrel.p2p.stream;
 
 import java.nio.ByteBuffer;
 
-/** What the two ends of a stream tell each other (docs/protocol.md, Streams). */
+/** The frames of the stream protocol (docs/protocol.md, Streams). */
 public sealed interface StreamFrame {
 
     /** The stream, as the node that opened it numbered it. */
@@ -23,7 +23,7 @@ public sealed interface StreamFrame {
             implements StreamFrame {}
 
     /**
-     * How far the sender of this frame has got with what it receives. The end of the stream counts as one byte.
+     * A window update and acknowledgement. The end of the stream counts as one byte.
      *
      * @param arrived how many bytes have arrived
      * @param read how many of them the application has taken

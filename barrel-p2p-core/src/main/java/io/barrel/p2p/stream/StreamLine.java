@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 /** One end of a stream of a running node, as {@link StreamsClient} uses it. Any thread; every future completes, with {@link StreamException} if the stream has ended early. */
 public interface StreamLine {
 
-    /** The other node has accepted the stream, and takes so many bytes. */
+    /** The peer has accepted the stream, with that receive window. */
     void allow(int window);
 
     /** Sends bytes, which are copied before this returns; completes when more may be written. */

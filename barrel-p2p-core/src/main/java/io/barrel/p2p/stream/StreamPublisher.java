@@ -39,7 +39,7 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
     private record Outcome(
             @Nullable List<ByteBuffer> taken, @Nullable Throwable failure) {}
 
-    /** Signals one after the other, on the thread that has something to signal or was there first. */
+    /** Signals serially, on the thread that has something to signal or was there first. */
     private final class Reading implements Flow.Subscription {
 
         private final Flow.Subscriber<? super ByteBuffer> subscriber;
@@ -51,7 +51,7 @@ final class StreamPublisher implements Flow.Publisher<ByteBuffer> {
         private volatile boolean invalid;
         private volatile @Nullable Outcome outcome;
 
-        // Used by one thread at a time, in its turn.
+        // Used only by the thread that is signalling.
         private final Deque<ByteBuffer> taken = new ArrayDeque<>();
         private boolean reading;
         private boolean ended;

@@ -8,18 +8,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a stream (docs/protocol.md, Streams): what was written and has not arrived, what has arrived and was not read,
- * and when it ends. It has no thread, no clock and no socket: it is told the time, in microseconds. After each call, {@link #notice} and {@link #next} have what is to
- * be sent. Not safe for use by several threads, except where a method says so.
+ * The state machine of one end of a stream (docs/protocol.md, Streams): its send buffer, its receive buffer and its
+ * timeouts. It does no I/O and has no thread or clock: the time is passed in, in microseconds. After each call,
+ * {@link #notice} and {@link #next} return the frames to send. Not thread-safe, except where a method says so.
  */
 public final class StreamState {
 
-    /** The window of a new stream, which both nodes tell each other when it is opened. */
+    /** The window of a new stream, which both nodes advertise when it is opened. */
     public static final int FIRST_WINDOW = Inflow.FIRST_WINDOW;
 
     /**
-     * How often the other node hears of a stream at least, in microseconds. This keeps the link alive, and an end that the
-     * other node has forgotten ends here too.
+     * The max time between two window updates, in microseconds. This keeps the link alive, and ends a stream that the
+     * peer no longer knows.
      */
     static final long KEEP_ALIVE = 10_000_000;
 
@@ -38,7 +38,7 @@ public final class StreamState {
     private @Nullable StreamEnd end;
     private boolean endTold;
 
-    /** Whether the other node has said over this link how far it is. Not if an earlier version has taken its place. */
+    /** Whether the peer has sent its position over this link. It has not if an earlier version has replaced it. */
     private boolean heard = true;
 
     private StreamState(StreamTerms terms, BufferBudget budget, long now) {
@@ -57,12 +57,12 @@ public final class StreamState {
         }
     }
 
-    /** A stream that begins; null if the budget has no room for it. */
+    /** A new stream; null if the budget is exhausted. */
     public static @Nullable StreamState begin(StreamTerms terms, BufferBudget budget, long now) {
         return budget.take(FIRST_WINDOW + Outflow.FIRST_ROOM) ? new StreamState(terms, budget, now) : null;
     }
 
-    /** The other node has accepted the stream, and takes so many bytes. */
+    /** The peer has accepted the stream, with that receive window. */
     public void allow(int window) {
         accepted = true;
         out.allow(window);
@@ -150,7 +150,7 @@ public final class StreamState {
     }
 
     /**
-     * Takes a frame of the other node.
+     * Handles a frame of the peer.
      *
      * @throws MalformedInputException if no correct node sends it
      */
@@ -194,7 +194,7 @@ public final class StreamState {
         }
     }
 
-    /** There is another link to the other node: when that has said how far it is, it gets what it does not have. */
+    /** There is a new link: once the peer has sent its position, the missing bytes are retransmitted. */
     public void relinked() {
         heard = false;
         out.repeat();
@@ -211,7 +211,7 @@ public final class StreamState {
         } else if (TimeUnit.MICROSECONDS.toMillis(now - begunAt) >= terms.lifeMillis()) {
             fail(StreamFailure.EXPIRED, 0);
         } else if (closed && in.hasBytes() && now - active >= UNREAD) {
-            // It may wait for room to write, or have closed the stream too.
+            // The peer may be blocked in a write, or have closed the stream too.
             fail(StreamFailure.RESET, 0);
         } else if (now - spoke >= KEEP_ALIVE) {
             in.repeat();
@@ -220,7 +220,7 @@ public final class StreamState {
         }
     }
 
-    /** What the other node must be told, however much waits to be sent; null if there is nothing. */
+    /** The next window update or reset, which is sent however much data is queued; null if there is none. */
     public @Nullable ByteBuffer notice(long now) {
         StreamKey key = terms.key();
         if (end != null) {
@@ -231,7 +231,7 @@ public final class StreamState {
             return StreamFrameCodec.encode(new StreamFrame.Reset(key.id(), key.opener(), end.failure(), end.code()));
         }
         if (!accepted || !in.mustTell()) {
-            // Before it has accepted the stream, the other node may not know it.
+            // Before it has accepted the stream, the peer may not know it.
             return null;
         }
         spoke = now;
@@ -244,7 +244,7 @@ public final class StreamState {
         return heard ? out.next(key.id(), key.opener()) : null;
     }
 
-    /** Whether something was sent that has not arrived, as far as this node knows. */
+    /** Whether sent bytes are unacknowledged. */
     public boolean isUnconfirmed() {
         return out.isUnconfirmed();
     }
@@ -259,7 +259,7 @@ public final class StreamState {
         return out.isRead() && in.isRead();
     }
 
-    /** Gives back its memory. What has arrived can still be confirmed again. */
+    /** Releases its memory. What has arrived can still be acknowledged again. */
     public void release() {
         out.clear();
         in.clear();

@@ -1,14 +1,14 @@
 package io.barrel.p2p.stream;
 
 /**
- * What a node needs to know of a stream that begins.
+ * The parameters of a new stream.
  *
- * @param window how many bytes the other node takes; 0 if that is not known yet
+ * @param window the receive window of the peer, in bytes; 0 if it is not known yet
  * @param idleMillis after which time without a byte it ends
  * @param lifeMillis how long it may last in all
  */
 public record StreamTerms(StreamKey key, String tag, int window, long idleMillis, long lifeMillis) {
 
-    /** For a stream whose life is not limited. */
+    /** For a stream with an unlimited lifetime. */
     static final long NO_LIMIT = Long.MAX_VALUE;
 }

@@ -7,7 +7,7 @@ package io.barrel.p2p.text;
  */
 public final class ShownText {
 
-    /** The most characters that {@link #of(String)} keeps. */
+    /** Max characters that {@link #of(String)} keeps. */
     public static final int MOST = 500;
 
     private static final int ZERO_WIDTH_NON_JOINER = 0x200C;

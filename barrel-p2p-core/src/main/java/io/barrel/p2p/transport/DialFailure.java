@@ -39,7 +39,7 @@ public record DialFailure(Kind kind, @Nullable AuthFailure authentication, Strin
     public enum Kind {
         /** The host name did not resolve. */
         UNRESOLVED,
-        /** Nothing answered within the bound, or the TLS handshake failed. */
+        /** Nothing answered within the timeout, or the TLS handshake failed. */
         UNREACHABLE,
         /** The authentication failed. */
         AUTHENTICATION,

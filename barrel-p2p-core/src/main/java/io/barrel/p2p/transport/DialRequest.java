@@ -28,7 +28,7 @@ public final class DialRequest {
      * @param replaces the id of the lost link this one replaces, 0 for none
      * @param racing whether to start further attempts after 150 and 300 ms, so that one lost packet does not cost a second;
      *     the first connection wins and only it authenticates
-     * @param boundMillis how long until the QUIC connection must be up; the handshake then has a budget of its own
+     * @param boundMillis how long until the QUIC connection must be up; the handshake then has a timeout of its own
      */
     public DialRequest(
             PeerAddress address, @Nullable NodeId expected, long replaces, boolean racing, long boundMillis) {

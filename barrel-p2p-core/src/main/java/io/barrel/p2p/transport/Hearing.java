@@ -1,8 +1,9 @@
 package io.barrel.p2p.transport;
 
 /**
- * Remembers when a peer was last heard, from counts of received packets that are taken from time to time. Packets that
- * arrived between two counts are dated to the first, so the reported silence is never too short. Confined to the loop.
+ * Estimates when a packet was last received from a peer, from periodic samples of the packet count. Packets that
+ * arrived between two samples are dated to the first, so the reported silence is never too short. Confined to the
+ * loop.
  */
 public final class Hearing {
 
@@ -11,7 +12,7 @@ public final class Hearing {
     private long heardAt;
 
     /**
-     * Starts with a peer that has just been heard.
+     * Starts as if a packet had just been received.
      *
      * @param now monotonic milliseconds
      */
@@ -34,7 +35,7 @@ public final class Hearing {
         heardAt = now;
     }
 
-    /** For how long nothing was heard, in milliseconds. */
+    /** Time since the last packet, in milliseconds. */
     public long silence(long now) {
         return now - heardAt;
     }

@@ -26,7 +26,7 @@ public interface Link {
     /** When this many bytes wait on a lane, no more should be sent on it. */
     int LANE_HIGH_WATER = 256 << 10;
 
-    /** The capability that a node names in its sessions if it moves links when their other end asks for it. */
+    /** The session capability of a node that migrates links at the request of the other end. */
     String MIGRATION = "migration";
 
     /** The same number at both ends, derived from the handshake's nonces; never 0. */
@@ -62,9 +62,9 @@ public interface Link {
     PeerAddress remoteAddress();
 
     /**
-     * Sends a frame on the control stream, after those sent before; frames sent in one turn of the loop leave together. A
-     * link whose peer does not read (more than 4 MiB waiting) is closed as {@link CloseReason#OVERFLOW}. Nothing happens on
-     * a link that is closed.
+     * Sends a frame on the control stream, in order; frames sent in one loop iteration are flushed together. A link
+     * whose peer does not read (more than 4 MiB pending) is closed as {@link CloseReason#OVERFLOW}. Does nothing on a
+     * closed link.
      */
     void send(Frame frame);
 
@@ -80,8 +80,9 @@ public interface Link {
     long waiting(int lane);
 
     /**
-     * Whether losing the peer must be noticed at once. A watched link sends keep-alives and is lost when nothing was heard
-     * for the idle timeout; an unwatched one only ends by QUIC's own timeout, the channel idle timeout.
+     * Whether the loss of the peer must be detected at once. A watched link sends keep-alives and is lost when
+     * nothing was received for the idle timeout; an unwatched one only ends by QUIC's own timeout, the channel idle
+     * timeout.
      */
     void watch(boolean on);
 
@@ -89,7 +90,7 @@ public interface Link {
     long waiting();
 
     /**
-     * For how long the peer has not been heard, in milliseconds. May be too long, but not too short: received packets
+     * Time since the last packet from the peer, in milliseconds. May be too long, but not too short: received packets
      * are counted only when a watched link's keep-alive is due, when a frame arrives, and now.
      */
     long silence();
@@ -107,7 +108,7 @@ public interface Link {
      */
     void confirm(Runnable confirmed);
 
-    /** Figures of this link. Any thread. */
+    /** Statistics of this link. Any thread. */
     LinkStatistics statistics();
 
     /** The path to the peer at this moment; empty if the connection has ended. */
@@ -116,11 +117,11 @@ public interface Link {
     }
 
     /**
-     * Moves a direct link to another port of the node that dialled it; it goes back if the ends do not hear each other there. Where
-     * there are no ports there is nothing to do.
+     * Migrates a direct link to another port of the node that dialled it; falls back if nothing is received there. A
+     * transport without ports has nothing to do.
      *
      * @param boundMillis how long to wait at most
-     * @param ended told once how that ended, on the loop, perhaps within this call; null if the link has moved
+     * @param ended called once with the result, on the loop, perhaps within this call; null on success
      */
     default void migrate(long boundMillis, Consumer<@Nullable MigrationException> ended) {
         ended.accept(null);

@@ -4,8 +4,8 @@ import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which of two links to the same process is kept. Two nodes that dial each other at the same moment end up with two. Both
- * ends see both, in any order, and both must keep the same one.
+ * Breaks the tie between two links to the same process, which arise when two nodes dial each other simultaneously.
+ * Both ends see both, in any order, and must keep the same one.
  */
 final class LinkChoice {
 

@@ -19,15 +19,15 @@ public record LinkEnd(By by, CloseReason reason) {
     }
 
     /**
-     * Whether a peer that was refused for its cookie may dial again with another. One that has no other says so as soon as
-     * it has read the refusal, by {@link CloseReason#AUTHENTICATION}. One that stops, or that has another link by now, has
-     * said nothing about its cookies.
+     * Whether a peer that was refused for its cookie may dial again with another. One that has no other closes with
+     * {@link CloseReason#AUTHENTICATION} as soon as it has read the refusal. One that stops, or that has another link
+     * by now, has revealed nothing about its cookies.
      */
     public boolean leavesOpenAnotherCookie() {
         return by != By.PEER || reason != CloseReason.AUTHENTICATION;
     }
 
-    /** Whether neither end meant to part with the other, so that another link may take the place of this one. */
+    /** Whether neither end meant to disconnect, so that another link may replace this one. */
     boolean mayCarryOn() {
         return switch (by) {
             case US -> false;

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The path of a link. A transport that does not know the window, the size or the number of packets says 0. */
+/** The path of a link. Window, packet size and packet counts are 0 if the transport does not know them. */
 public record LinkPath(
         NodeId node,
         Optional<PeerAddress> address,

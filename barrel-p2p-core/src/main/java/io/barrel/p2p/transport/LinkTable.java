@@ -16,12 +16,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One link per pair of nodes (docs/protocol.md, section 4): keeps one of two links to the same peer, redials a lost
- * watched link before it reports the loss, and keeps frames meanwhile. Confined to the loop; does no I/O of its own.
+ * Holds one link per peer (docs/protocol.md, section 4): resolves duplicate links, redials a lost watched link before
+ * it reports the loss, and buffers frames meanwhile. Confined to the loop; does no I/O of its own.
  */
 public final class LinkTable {
 
-    /** Bound of a first dial in milliseconds: survives one lost Initial, which QUIC repeats after a second (RFC 9002, 6.2.2). */
+    /**
+     * Timeout of a first dial in milliseconds: survives one lost Initial, which QUIC retransmits after a second (RFC
+     * 9002, 6.2.2).
+     */
     static final long DIAL_BOUND = 3_000;
 
     private final LinkConfig config;
@@ -82,8 +85,8 @@ public final class LinkTable {
     }
 
     /**
-     * Links to a peer over other nodes, unless it is linked or redialled; ends as {@link #connect} does. The failure of
-     * a direct dial that is already under way is ignored then.
+     * Links to a peer over other nodes, unless it is linked or redialled; ends as {@link #connect} does. The failure
+     * of a direct dial that is already in flight is ignored then.
      */
     public void connect(Peer peer, Route over) {
         Pair pair = pairs.computeIfAbsent(peer.node(), Pair::new);
@@ -124,7 +127,7 @@ public final class LinkTable {
 
     /**
      * Ends every link to a peer that is no longer admitted, and the redial of a lost one; its frames are ignored from
-     * now on. A dial that is under way is left to fail.
+     * now on. A dial that is in flight is left to fail.
      */
     public void expel(NodeId node) {
         List<Link> ended = new ArrayList<>(superseded.removeAll(node));
@@ -145,7 +148,7 @@ public final class LinkTable {
 
     /**
      * Sets whether the loss of that peer must be noticed and repaired at once; this also holds for links that replace
-     * the present one.
+     * the current one.
      */
     public void watch(NodeId node, boolean on) {
         Pair pair = pairs.get(node);
@@ -301,7 +304,7 @@ public final class LinkTable {
         }
     }
 
-    /** What is known of one peer. */
+    /** The state for one peer. */
     private final class Pair {
 
         private final NodeId node;

@@ -1,9 +1,9 @@
 package io.barrel.p2p.transport;
 
 /**
- * Decides from the count of received packets whether a peer is alive. It counts silent ticks, not time: if
- * this process was stopped or paused, the peer's answers are still unread in the socket, and the time that passed
- * proves nothing. Confined to the loop.
+ * Detects a dead peer from the count of received packets. It counts silent ticks, not time: if this process was
+ * paused, the peer's responses are still unread in the socket, and the elapsed time proves nothing. Confined to the
+ * loop.
  */
 public final class Liveness {
 
@@ -54,7 +54,7 @@ public final class Liveness {
             return false;
         }
         if (late) {
-            // This node stood still: wait until two more keep-alives go unanswered.
+            // This process was paused: wait until two more keep-alives go unanswered.
             silentTicks = Math.min(silentTicks, TICKS_PER_TIMEOUT - 2);
             return false;
         }

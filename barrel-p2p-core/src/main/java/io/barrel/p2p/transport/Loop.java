@@ -31,8 +31,8 @@ public interface Loop extends Executor {
     }
 
     /**
-     * Reports that the node's own work was cut short, so that the node must end; see {@link TransportConfig#failed}. Any thread. A simulated loop
-     * does nothing: its nodes end only when their test says so.
+     * Reports a fatal internal error, after which the node must stop; see {@link TransportConfig#failed}. Any thread.
+     * A simulated loop does nothing: only the test stops its nodes.
      */
     default void fail(Throwable cause) {}
 

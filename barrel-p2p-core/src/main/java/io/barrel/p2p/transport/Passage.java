@@ -4,12 +4,12 @@ package io.barrel.p2p.transport;
  * Detects that frames do not get through to a peer that is alive. There are two causes:
  *
  * <ul>
- *   <li>On a path whose MTU has shrunk, small packets pass and large ones are always lost. The sign is that QUIC retransmits while
- *       nothing more arrives. A link that is only slow makes progress between retransmissions, and a peer that is stopped is not
- *       heard.
- *   <li>QUIC waits for a permission to send that was lost. The codec does not always repeat its MAX_DATA frames
- *       (github.com/cloudflare/quiche/pull/2354). The sign is that frames wait, nothing is retransmitted, and nothing more arrives
- *       though the peer answers.
+ *   <li>On a path whose MTU has shrunk, small packets pass and large ones are always lost (an MTU black hole). The
+ * symptom is that QUIC retransmits while nothing more arrives. A link that is only slow makes progress between
+ * retransmissions, and a stopped peer sends nothing.
+ *   <li>QUIC is blocked on flow control credit that was lost. The codec does not always retransmit its MAX_DATA frames
+ * (github.com/cloudflare/quiche/pull/2354). The symptom is that frames are pending, nothing is retransmitted, and
+ * nothing more arrives though the peer responds.
  * </ul>
  *
  * Confined to the loop.
@@ -20,9 +20,9 @@ public final class Passage {
     public enum Advice {
         /** Nothing is wrong. */
         NONE,
-        /** Ask the peer how much has arrived. */
+        /** Probe the peer for how many bytes have arrived. */
         ASK,
-        /** Send smaller packets, which does no harm if nothing is wrong after all. */
+        /** Send smaller packets, which is harmless after a false alarm. */
         SHRINK,
         /** Replace the link: the peer is alive, and frames do not get through in smaller packets either. */
         REPLACE,
@@ -34,18 +34,18 @@ public final class Passage {
     private static final int PROOF = 2;
 
     /**
-     * After so many idle timeouts smaller packets are tried even if the peer is not heard: it may have no reason to
-     * send anything.
+     * After so many idle timeouts smaller packets are tried even if the peer is silent: it may have no reason to send
+     * anything.
      */
     private static final int SILENT_TIMEOUTS = 4;
 
     /** Ticks after a frame was sent within which it is retransmitted if it is lost. */
     private static final int OPEN_TICKS = Liveness.TICKS_PER_TIMEOUT;
 
-    /** The same after a retransmission: QUIC waits ever longer before the next. */
+    /** The same after a retransmission: QUIC backs off exponentially. */
     private static final int DOUBTFUL_TICKS = 4 * OPEN_TICKS;
 
-    /** The most questions to a peer that has answered none: an older release does not know them. */
+    /** Maximum number of probes to a peer that has responded to none: an older release does not know them. */
     private static final int MAX_UNANSWERED = 4;
 
     private final long idleTimeoutMillis;
@@ -62,14 +62,14 @@ public final class Passage {
     private long since;
     private boolean shrunk;
 
-    /** How many answers in a row told that nothing more had arrived while frames waited for QUIC. */
+    /** How many consecutive probe responses reported no progress while frames were pending. */
     private int standstills;
 
     private boolean waiting;
     private long waitingSince;
 
     /**
-     * Starts with no frame under way.
+     * Starts with no frame in flight.
      *
      * @param idleTimeoutMillis for how long frames may fail to get through
      */
@@ -83,13 +83,13 @@ public final class Passage {
         quietTicks = 0;
     }
 
-    /** Whether a frame may be under way, so that ticks are needed. */
+    /** Whether a frame may be in flight, so that ticks are needed. */
     public boolean isOpen() {
         return quietTicks < (repetitions > 0 ? DOUBTFUL_TICKS : OPEN_TICKS);
     }
 
     /**
-     * The peer has answered.
+     * The peer has responded to a probe.
      *
      * @param total bytes of frames that have arrived since the link began
      */
@@ -114,7 +114,7 @@ public final class Passage {
      */
     public Advice tick(long now, long repeated, long received, boolean waits) {
         if (now - lastTick > 2 * tickMillis) {
-            // This node stood still, or no frame was under way.
+            // This process was paused, or no frame was in flight.
             repetitions = 0;
             waiting = false;
         }
@@ -172,7 +172,7 @@ public final class Passage {
     }
 
     /**
-     * Asks one question before there is any doubt, to learn whether the peer knows them: later it may not receive any.
+     * Sends one probe up front, to learn whether the peer supports them: later it may not receive any.
      */
     private Advice introduction() {
         return unanswered < 0 ? Advice.NONE : ask();

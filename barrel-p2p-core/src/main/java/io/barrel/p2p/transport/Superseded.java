@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Links that were replaced by another one and are being drained. The node that dialled one closes it, because only that node
- * knows that nothing else will come on it; the other end does so only if that takes too long. Goodbye and its acknowledgement
+ * Links that were superseded and are being drained. The node that dialled one closes it, because only that node knows
+ * that nothing else will come on it; the other end does so only after a grace period. Goodbye and its acknowledgement
  * flush both directions, so that frames in flight arrive.
  */
 final class Superseded {

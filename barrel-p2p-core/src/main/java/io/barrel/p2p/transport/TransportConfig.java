@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param privateKey the key of the certificate
  * @param certificate this node's TLS certificate; no other node may use it
  * @param link how soon a silent peer counts as lost
- * @param handshakeTimeout budget of one authentication, from the QUIC connection to the link
+ * @param handshakeTimeout timeout of one authentication, from the QUIC connection to the link
  * @param maxPendingHandshakes inbound connections that may be unauthenticated at once, at least 1
  * @param retryAbove pending inbound connections above which new ones must prove their address by a retry token
  * @param path whether links keep the address of this host that they began with
  * @param relay over which some nodes are dialled; null if all are dialled themselves
- * @param failed called on any thread when an unexpected error has cut the node's own work short: the node must end
+ * @param failed called on any thread after a fatal internal error: the node must stop
  */
 public record TransportConfig(
         String bindAddress,

@@ -5,7 +5,7 @@ import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the frames of links, and is told when links begin and end. Called on the loop; must not block. */
+/** Receives the frames of links, and is notified when links open and close. Called on the loop; must not block. */
 public interface TransportListener {
 
     /**

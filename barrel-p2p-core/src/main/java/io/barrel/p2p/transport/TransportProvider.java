@@ -23,7 +23,7 @@ public interface TransportProvider {
          * Starts receiving: from now on peers can dial this node, and its own dials are answered. Any thread; to be called once.
          *
          * @param authenticator authenticates connections; called on the loop
-         * @param listener is told about links; called on the loop
+         * @param listener notified of link events; called on the loop
          */
         void open(Authenticator authenticator, TransportListener listener);
     }

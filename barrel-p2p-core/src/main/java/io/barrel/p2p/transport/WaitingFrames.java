@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Frames for a peer whose link was lost and is dialled again. */
+/** Buffers frames for a peer while its lost link is redialled. */
 final class WaitingFrames {
 
     /** How many may wait. */

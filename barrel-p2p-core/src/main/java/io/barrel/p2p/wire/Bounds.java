@@ -9,7 +9,7 @@ public final class Bounds {
     /** The largest context of a message or a broadcast, in bytes of keys and values. */
     public static final int MAX_CONTEXT = 4 << 10;
 
-    /** The most pairs of a context that is sent: so that the context fits a header, however short they are. */
+    /** Max pairs of a context that is sent: so that the context fits a header, however short they are. */
     public static final int MAX_PAIRS = 512;
 
     private Bounds() {}

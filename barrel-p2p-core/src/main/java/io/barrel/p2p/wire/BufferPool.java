@@ -19,7 +19,7 @@ public final class BufferPool {
     /** Less content than this, in bytes, is copied faster than it is written alone. */
     public static final int WORTHWHILE = 16 << 10;
 
-    /** The room of all buffers of one size, in bytes: twice what a conversation may have in flight. */
+    /** The capacity of all buffers of one size, in bytes: twice what a conversation may have in flight. */
     static final int EACH_SIZE = 2 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(BufferPool.class);
@@ -38,7 +38,7 @@ public final class BufferPool {
         this.allocator = allocator;
     }
 
-    /** A buffer with room for so many bytes, which the caller holds; null if there are none that large, or all of them are in use. */
+    /** Acquires a buffer for that many bytes; null if there are none that large, or all of them are in use. */
     public @Nullable PooledBuffer take(int bytes) {
         for (OfSize size : sizes) {
             if (bytes <= size.room) {

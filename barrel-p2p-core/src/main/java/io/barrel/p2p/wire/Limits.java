@@ -15,7 +15,7 @@ public final class Limits {
     /** The longest cluster name, in characters. */
     public static final int MAX_CLUSTER_NAME = 64;
 
-    /** The most capabilities a session may list. */
+    /** Max capabilities a session may list. */
     public static final int MAX_CAPABILITIES = 64;
 
     /** Streams of one peer that may be in their preamble at once. */

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One use of a buffer of a {@link BufferPool}. It has room for a header before its content. The memory goes back to the pool when the last holder
- * has released it, and views of it must not be used from then on.
+ * A reference-counted lease of a buffer of a {@link BufferPool}, with headroom for a header before its content. The
+ * memory returns to the pool with the last release, and views of it must not be used from then on.
  */
 public final class PooledBuffer {
 
@@ -26,27 +26,29 @@ public final class PooledBuffer {
         this.pool = pool;
     }
 
-    /** A view of all the room for content. Any thread. */
+    /** A view of the whole content area. Any thread. */
     public ByteBuffer room() {
         return memory.slice(HEADROOM, memory.capacity() - HEADROOM);
     }
 
-    /** Says which part of the {@linkplain #room room} is the content, and returns a view of it. Once, before it is sent. */
+    /**
+     * Sets which range of the {@linkplain #room area} is the content, and returns a view of it. Once, before sending.
+     */
     public ByteBuffer content(int offset, int bytes) {
         start = HEADROOM + offset;
         length = bytes;
         return memory.slice(start, length);
     }
 
-    /** Adds a holder; false if the memory has gone back to the pool. Any thread. */
+    /** Increments the reference count; false if the memory has returned to the pool. Any thread. */
     public boolean retain() {
         return holders.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
     /**
-     * Removes a holder. Any thread.
+     * Decrements the reference count. Any thread.
      *
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if it is 0 already
      */
     public void release() {
         int before = holders.getAndUpdate(count -> Math.max(0, count - 1));
@@ -62,7 +64,8 @@ public final class PooledBuffer {
      * Holds the buffer for a stream, until {@link #endSending}. On the loop.
      *
      * @param header length in bytes
-     * @return room for the header, followed by the content; null if the header is too long, or another stream still reads the one before
+     * @return space for the header, followed by the content; null if the header is too long, or another stream still
+     * reads the one before
      */
     public @Nullable ByteBuffer beginSending(int header) {
         if (sending || header > HEADROOM || !retain()) {

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells a peer about itself once both are authenticated.
+ * What a node sends a peer about itself once both are authenticated.
  *
  * @param protocolMin lowest protocol version it speaks, at least 1
  * @param protocolMax highest protocol version it speaks

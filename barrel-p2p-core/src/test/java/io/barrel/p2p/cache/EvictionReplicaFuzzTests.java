@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Others say what they like of evictions, while members and clocks come and go. */
+/** Other nodes send arbitrary evictions, while members and clocks change. */
 class EvictionReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
-/** How caches hear of evictions. */
+/** How evictions are dispatched to caches. */
 class InboxTests {
 
     private static final Eviction ONE = new Eviction("c", KeyHash.of("1"));

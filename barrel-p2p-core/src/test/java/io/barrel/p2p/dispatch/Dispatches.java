@@ -27,8 +27,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the dispatches of one source that have no end: where several branches each ask the same value for a case of a sealed type, and none
- * is for all others, which throws or hands the value on. A case that is added later would be ignored there, without any message.
+ * Finds the non-exhaustive dispatches of one source: several branches test the same value for cases of a sealed type,
+ * and there is no default branch that throws or delegates. A case that is added later would be silently ignored
+ * there.
  */
 final class Dispatches extends TreeScanner<@Nullable Void, @Nullable Void> {
 

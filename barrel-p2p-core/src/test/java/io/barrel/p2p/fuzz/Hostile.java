@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What every decoder owes: a value or the typed error, and for a value that its encoding means the same. */
+/** The contract of every decoder: it returns a value or throws the typed error, and a value survives re-encoding. */
 public final class Hostile {
 
     private Hostile() {}

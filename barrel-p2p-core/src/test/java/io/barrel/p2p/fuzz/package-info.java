@@ -1,4 +1,4 @@
-/** What the fuzz targets of all rooms share, and how they are run. */
+/** What the fuzz targets of all packages share, and how they are run. */
 @NullMarked
 package io.barrel.p2p.fuzz;
 

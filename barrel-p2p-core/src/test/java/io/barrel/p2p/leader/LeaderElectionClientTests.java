@@ -31,7 +31,7 @@ class LeaderElectionClientTests {
 
     private void lead(long term) {
         Fence fence = new Fence(term, NodeId.of("a@test"));
-        claims.onNotice(new SeatNotice.Granted(LeaderElectionClient.NAMES.group("rollup"), 0, fence));
+        claims.onNotice(new SeatNotice.Granted(LeaderEvents.NAMES.group("rollup"), 0, fence));
     }
 
     /** As a bean does that listens from its constructor. */

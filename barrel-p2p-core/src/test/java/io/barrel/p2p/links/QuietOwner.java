@@ -7,7 +7,7 @@ import io.barrel.p2p.transport.LinkTable;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 
-/** Dials nobody, and does nothing with what it is told. */
+/** A link table owner that ignores all callbacks. */
 public final class QuietOwner implements LinkTable.Owner {
 
     @Override

@@ -8,7 +8,7 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** An executor without a thread: it runs what it was given when told to. */
+/** An executor without a thread: it runs its queued tasks on demand. */
 public final class HeldExecutor extends AbstractExecutorService {
 
     private final Queue<Runnable> held = new ArrayDeque<>();

@@ -30,7 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Others write what they like, while members and clocks come and go. */
+/** Other nodes send arbitrary map entries, while members and clocks change. */
 class MapsReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;

@@ -32,7 +32,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What two nodes hold that hear of each other only when a test says so. */
+/** Two replicas that exchange updates only when a test delivers them. */
 class MapsReplicaTests {
 
     private static final long EPOCH = 1_800_000_000_000L;

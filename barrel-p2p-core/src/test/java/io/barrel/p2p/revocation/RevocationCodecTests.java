@@ -134,7 +134,7 @@ class RevocationCodecTests {
         assertMalformed(new ReplicaEntry(GOOD.key().substring(0, 32), GOOD.version(), GOOD.value()));
     }
 
-    /** A node that passes it on could append to it for ever, and each time it would win over itself. */
+    /** A node that passes it on could append to it forever, and each time it would win over itself. */
     @Test
     void otherBytesOfTheSameRevocationAreRefused() throws Exception {
         ByteString unknownField = ByteString.copyFrom(new byte[] {(byte) 0xf8, 0x07, 0x01});

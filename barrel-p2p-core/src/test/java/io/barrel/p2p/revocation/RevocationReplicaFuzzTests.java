@@ -28,7 +28,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Members say what they like of who is revoked; only the administrator's word, signed, counts. */
+/** Members send arbitrary revocations; only those signed by the administrator count. */
 class RevocationReplicaFuzzTests {
 
     private static final NodeId GOOD = NodeId.of("good@h");

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A node that does nothing but give the same answer to each command. */
+/** A stub node that gives the same response to each command. */
 final class AnsweringNode implements ClaimPort {
 
     static final long WALL_MILLIS = 1_800_000_000_000L;

@@ -6,7 +6,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** How code of the application ends. */
+/** How application code ends. */
 class InterruptibleTests {
 
     private final Interruptible work = new Interruptible();

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Others say what they like of reminders, while members, seats and clocks come and go. */
+/** Other nodes send arbitrary reminder entries, while members, seats and clocks change. */
 class ReminderKeeperFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;

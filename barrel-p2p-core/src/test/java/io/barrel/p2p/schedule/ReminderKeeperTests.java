@@ -37,7 +37,7 @@ class ReminderKeeperTests {
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private long now;
 
-    /** How often the time of day was read in this step. Each review of a reminder does so, a few times at most. */
+    /** How often the wall-clock time was read in this step. Each review of a reminder does so, a few times at most. */
     private int reads;
 
     /** The greatest number of them in one step. */

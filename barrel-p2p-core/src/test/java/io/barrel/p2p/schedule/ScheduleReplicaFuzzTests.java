@@ -37,7 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Others say what they like of jobs, while members, seats and clocks come and go. */
+/** Other nodes send arbitrary job entries, while members, seats and clocks change. */
 class ScheduleReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;

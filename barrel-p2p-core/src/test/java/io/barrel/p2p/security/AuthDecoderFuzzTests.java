@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A stream says the same however it is cut. */
+/** A stream decodes to the same messages however it is split. */
 class AuthDecoderFuzzTests {
 
     @FuzzTest

@@ -37,7 +37,7 @@ class ServiceRegistryClientTests {
                 new NotRunning(LoggerFactory.getLogger(ServiceRegistryClientTests.class)),
                 System::nanoTime,
                 task -> task);
-        try (LogCapture log = new LogCapture(ServiceRegistryClient.class.getName())) {
+        try (LogCapture log = new LogCapture(ServiceRegistryClient.class)) {
             services.register("prices", Map.of(), MessageHandler.consuming(message -> {}));
 
             assertThat(log.warnings()).containsExactly("The service prices is not offered: too many changes");

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Others say what they like of services, theirs and those of others, while members come and go. */
+/** Other nodes send arbitrary service entries, their own and forged ones, while members join and leave. */
 class ServiceReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;

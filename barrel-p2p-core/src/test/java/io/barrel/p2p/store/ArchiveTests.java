@@ -47,7 +47,7 @@ class ArchiveTests {
 
     private List<ReplicaEntry> read() {
         SqliteStore store = store();
-        StoreContent content = store.load();
+        StoredEntries content = store.load();
         store.close();
         assertThat(content.damaged()).isNull();
         return content.entries().getOrDefault(PART, List.of());

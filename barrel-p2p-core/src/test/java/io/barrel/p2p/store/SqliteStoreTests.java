@@ -62,7 +62,7 @@ class SqliteStoreTests {
         store.close();
     }
 
-    private StoreContent read() {
+    private StoredEntries read() {
         SqliteStore store = store();
         try {
             return store.load();
@@ -87,7 +87,7 @@ class SqliteStoreTests {
                 keep("other part", entry("a", 5, "five")),
                 keep(PART, tombstone));
         write(keep("a", 2, "two"), remove("b"), remove("never there"));
-        StoreContent content = read();
+        StoredEntries content = read();
         assertThat(content.damaged()).isNull();
         assertThat(content.entries().get(PART)).containsExactlyInAnyOrder(entry("a", 2, "two"), tombstone);
         assertThat(content.entries().get("other part")).containsExactly(entry("a", 5, "five"));
@@ -108,7 +108,7 @@ class SqliteStoreTests {
 
     @Test
     void nothingIsMadeBeforeThereIsSomethingToKeep() {
-        assertThat(read()).isEqualTo(StoreContent.NOTHING);
+        assertThat(read()).isEqualTo(StoredEntries.NOTHING);
         assertThat(directory()).doesNotExist();
     }
 
@@ -166,7 +166,7 @@ class SqliteStoreTests {
         try (Database database = Database.open(file())) {
             database.run("UPDATE entries SET value=x'00' WHERE key=x'61'");
         }
-        StoreContent content = read();
+        StoredEntries content = read();
         assertThat(content.entries().get(PART)).containsExactly(entry("b", 1, "one"));
         assertThat(content.damaged()).isEqualTo(directory().resolve("damaged-20260102T030405Z.db"));
         assertThat(files()).containsExactly(SqliteStore.FILE, "damaged-20260102T030405Z.db");
@@ -180,7 +180,7 @@ class SqliteStoreTests {
             database.run("UPDATE entries SET value=x'00' WHERE key=x'61'");
         }
         assertThat(read().damaged()).isNotNull();
-        StoreContent next = read();
+        StoredEntries next = read();
         assertThat(next.damaged()).isNull();
         assertThat(next.entries().get(PART)).containsExactly(entry("b", 1, "one"));
     }
@@ -281,7 +281,7 @@ class SqliteStoreTests {
             }
             Files.write(file(), whole);
             damage(file(), new SplittableRandom(seed));
-            StoreContent content = read();
+            StoredEntries content = read();
             List<ReplicaEntry> found = content.entries().getOrDefault(PART, List.of());
             assertThat(written).as("seed %s", seed).containsAll(found);
             if (content.damaged() == null) {

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When changes are on disk, and who is told. */
+/** When changes are on disk, and which requests complete. */
 class StoreWriterTests {
 
     private static final long MEMORY = 8 << 20;
@@ -62,8 +62,8 @@ class StoreWriterTests {
         boolean closed;
 
         @Override
-        public StoreContent load() {
-            return StoreContent.NOTHING;
+        public StoredEntries load() {
+            return StoredEntries.NOTHING;
         }
 
         @Override
@@ -388,7 +388,7 @@ class StoreWriterTests {
         List<ReplicaEntry> entries = IntStream.range(0, 1_000)
                 .mapToObj(i -> entry("key " + i, 1, ""))
                 .toList();
-        writer.restore(new StoreContent(Map.of(PART, entries), null));
+        writer.restore(new StoredEntries(Map.of(PART, entries), null));
         assertThat(inputs).isEmpty();
         loop.advance(0);
         assertThat(inputs)

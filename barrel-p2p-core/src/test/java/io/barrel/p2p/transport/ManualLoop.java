@@ -3,7 +3,7 @@ package io.barrel.p2p.transport;
 import java.util.PriorityQueue;
 import java.util.concurrent.RejectedExecutionException;
 
-/** A loop whose time is moved by hand. Tasks may be given by any thread. */
+/** A loop with manually advanced time. Any thread may submit tasks. */
 public final class ManualLoop implements Loop {
 
     private final PriorityQueue<Task> tasks = new PriorityQueue<>();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 
-/** Lets long times pass quickly if nodes have jobs or reminders, by skipping the time in which none is due. */
+/** Advances long spans of virtual time quickly, by skipping the time in which no job or reminder is due. */
 final class CalmTime {
 
     /** Times up to this length are not shortened. */

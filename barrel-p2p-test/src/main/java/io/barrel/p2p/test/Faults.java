@@ -3,7 +3,7 @@ package io.barrel.p2p.test;
 import java.time.Duration;
 import java.util.Collection;
 
-/** Faults of nodes, and the states in which a node can have them. */
+/** Injects faults into the nodes of a test cluster, and checks that their state allows it. */
 final class Faults {
 
     private final TestCluster cluster;

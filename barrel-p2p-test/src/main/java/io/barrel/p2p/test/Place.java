@@ -4,7 +4,7 @@ import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.engine.NodeRuntime;
 import io.barrel.p2p.wire.PeerAddress;
 
-/** The place where a node of a test cluster runs. It stays the same when the node is restarted. */
+/** The host on which a node of a test cluster runs. It stays the same when the node is restarted. */
 interface Place {
 
     /** The address at which others dial it. */
@@ -13,7 +13,7 @@ interface Place {
     /** The runtime of the node. */
     NodeRuntime runtime();
 
-    /** Configures the node for its place. */
+    /** Configures the node for its host. */
     void configure(BarrelP2pConfig.Builder node);
 
     /** Stops the threads of the node where they are. */
@@ -25,6 +25,6 @@ interface Place {
     /** From now on the node is dead: it neither sends nor receives, and its stop is silent. */
     void crash();
 
-    /** Prepares the place for the next start of the node. */
+    /** Prepares the host for the next start of the node. */
     void revive();
 }

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** A port on loopback behind a proxy. The node advertises the address of the proxy. */
+/** The host of a QUIC test node: a loopback port behind a proxy. The node advertises the address of the proxy. */
 final class QuicSeat implements Place {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -21,7 +21,7 @@ final class QuicSeat implements Place {
     private volatile boolean dead;
 
     /**
-     * Creates a place behind a proxy with that seed.
+     * Creates a host behind a proxy with that seed.
      *
      * @param moved called when the node was bound to another port, was crashed, or is prepared for its next start
      */

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Whole nodes under virtual time: what they acknowledge has its effect, on whichever node and at whatever moment. */
+/** Full nodes under virtual time: what they acknowledge has its effect, on whichever node and at whatever moment. */
 class AcknowledgedChangesTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -93,7 +93,7 @@ class AcknowledgedChangesTests {
         });
     }
 
-    /** Its other stamps continue from a reserve that is ten seconds ahead. */
+    /** Its other timestamps continue from a reserve that is ten seconds ahead. */
     @Test
     void writeOfANodeThatHasJustRestartedLosesToALaterRemoval() {
         cluster.crash(one);

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outside record of a deployment: which changes were asked for, and which were acknowledged. It judges what one node
- * reads, and never compares nodes with each other. A key must show its last acknowledged change or a later one. There
- * are two excuses:
+ * The client-side history of a deployment: which changes were requested, and which were acknowledged. It checks what
+ * one node reads, and never compares nodes with each other. A key must show its last acknowledged change or a later
+ * one. There are two exceptions:
  *
  * <ul>
  *   <li>Every disk that ever had the change was destroyed, and no orderly stop beside a reachable peer left it behind.
@@ -79,7 +79,7 @@ final class Acknowledgements {
         return Objects.requireNonNull(byValue.get(value), value);
     }
 
-    /** The changes of a key, and those that cleared its map, that a node has carried out. */
+    /** The changes of a key, and those that cleared its map, that a node has applied. */
     List<Change> history(EntryName key) {
         List<Change> history = new ArrayList<>(byKey.getOrDefault(key, List.of()));
         history.addAll(byKey.getOrDefault(key.all(), List.of()));

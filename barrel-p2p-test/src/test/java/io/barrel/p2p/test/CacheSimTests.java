@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Evictions from the caches of whole nodes in the simulator. */
+/** Evictions from the caches of full nodes in the simulator. */
 @Tag("long")
 class CacheSimTests {
 
@@ -140,7 +140,7 @@ class CacheSimTests {
         }
     }
 
-    /** Nodes read and write while the network splits, machines stand still and restart, and messages are lost. */
+    /** Nodes read and write while the network splits, machines pause and restart, and messages are lost. */
     @ParameterizedTest
     @ValueSource(ints = {0, 20, 40, 60, 80})
     void whenAllIsWellAgainNoCacheHasAnOutdatedValue(int from) {

@@ -14,7 +14,7 @@ import io.barrel.p2p.claim.LossReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Who holds the seats of a group, on whole nodes in the simulator. */
+/** Who holds the seats of a group, on full nodes in the simulator. */
 class ClaimSimTests {
 
     private static final int NODES = 10;

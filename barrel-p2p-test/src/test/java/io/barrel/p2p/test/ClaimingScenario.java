@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A scenario of whole nodes that also elect a leader and divide shards: one group for the nodes of even number, one for all. */
+/**
+ * A scenario of full nodes that also elect a leader and divide shards: one group for the nodes of even number, one for
+ * all.
+ */
 final class ClaimingScenario extends WholeScenario {
 
     private static final int SHARDS = 8;

@@ -5,7 +5,10 @@ import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
-/** A scenario of whole nodes whose clocks are set wrong, one or all, and right again, at any time. In the end all are right. */
+/**
+ * A scenario of full nodes whose clocks are set wrong, one or all, and right again, at any time. In the end all are
+ * right.
+ */
 final class ClockScenario extends WholeScenario {
 
     private static final Duration[] OFFSETS = {

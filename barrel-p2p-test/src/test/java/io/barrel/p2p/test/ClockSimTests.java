@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole nodes whose clocks are wrong for a while: once they are right, everybody is a member, with all it offers and wrote. */
+/**
+ * Full nodes whose clocks are wrong for a while: once they are right, everybody is a member, with all it offers and
+ * wrote.
+ */
 class ClockSimTests {
 
     private static final int NODES = 6;

@@ -36,7 +36,7 @@ final class DeployedApplication extends SimApplication {
     private final MapsClient maps;
     private final RemindersClient reminders;
 
-    /** Clients that never write, so that they read what the node has, and not their own writes under way. */
+    /** Clients that never write, so that they read what the node has, and not their own writes in progress. */
     private final MapsClient mapsReader;
 
     private final RemindersClient remindersReader;

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Is told what happens to the nodes of a {@link Deployment}. Decides from that who could reach whom, and so what each
- * node owes according to the {@link Acknowledgements}.
+ * Observes the nodes of a {@link Deployment}. Derives who could reach whom, and so what each node must hold according
+ * to the {@link Acknowledgements}.
  */
 final class DeploymentJudge {
 

@@ -22,8 +22,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What holds for everything that the nodes of a cluster tell their applications, whatever happens: nobody goes down or is suspected who
- * was not up, no service ends that was not offered, no broadcast comes twice, and honest nodes refuse each other nothing but echoes.
+ * The invariants of all events that nodes publish, under any fault: no node goes down or is suspected that was not up,
+ * no service ends that was not offered, no broadcast is delivered twice, and honest nodes refuse nothing of each other
+ * but echoes.
  */
 class EventLaws implements SimProtocols.Listener {
 

@@ -137,7 +137,7 @@ final class JobWatch implements SimProtocols.Listener {
         return byTick;
     }
 
-    /** Those of which more than one ended, though no node stood still. */
+    /** Those of which more than one ended, though no node was paused. */
     List<List<Run>> doublesOfWholeRuns() {
         return doubles().values().stream()
                 .filter(all ->

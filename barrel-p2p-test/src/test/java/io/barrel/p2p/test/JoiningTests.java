@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Whole nodes that join a cluster, or cannot; under virtual time. */
+/** Full nodes that join a cluster, or cannot; under virtual time. */
 class JoiningTests {
 
     private static final NodeId A = NodeId.of("a@test");

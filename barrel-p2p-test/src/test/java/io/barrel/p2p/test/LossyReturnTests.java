@@ -29,7 +29,7 @@ class LossyReturnTests {
         cluster.close();
     }
 
-    /** A permission to send more that was lost must not make QUIC stand still. */
+    /** A permission to send more that was lost must not make QUIC pause. */
     @Test
     void messagesKeepArriving() {
         for (int i = 0; i < ADDRESSES; i++) {

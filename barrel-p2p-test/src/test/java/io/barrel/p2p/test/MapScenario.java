@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A scenario of whole nodes that also write to a map of the application in all ways there are. At the end all read the
+ * A scenario of full nodes that also write to a map of the application in all ways there are. At the end all read the
  * same, and nothing of a node that is gone.
  */
 final class MapScenario extends WholeScenario {

@@ -23,7 +23,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Replicated maps of whole nodes in the simulator. */
+/** Replicated maps of full nodes in the simulator. */
 class MapSimTests {
 
     private static final String MAP = "prices";

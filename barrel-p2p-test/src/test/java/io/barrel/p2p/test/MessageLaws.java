@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What holds of messages whatever happens: each is handled once at most, those of one sender to one address in their order, a reply is the
- * handler's, and every call of a node that lives ends once.
+ * The invariants of messages under any fault: each is handled at most once, those of one sender to one address in
+ * order, a reply is the handler's, and every call of a live node completes once.
  */
 final class MessageLaws implements SimMessages.Listener {
 

@@ -87,7 +87,7 @@ class NamedRegressionTests {
     void neighborRequestThatRacesAFailureOfItsConnectionEndsAndIsNotTakenForAnAnswer() {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = SimCluster.of(NODES).seed(seed).checking().startedAtOnceThrough(first());
-            // Every 5 ms, while requests are under way, somebody dies or loses what is on its way.
+            // Every 5 ms, while requests are in progress, somebody dies or loses what is in flight.
             for (int victim = 1; victim <= 10; victim++) {
                 cluster.settle(Duration.ofMillis(5)).replaceLinks(0.2).crash(node(victim));
             }

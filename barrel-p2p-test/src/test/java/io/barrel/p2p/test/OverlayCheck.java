@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Checks an overlay with a view of all its nodes at once. */
+/** Checks the invariants of a simulated overlay, from a global view of all its nodes. */
 final class OverlayCheck {
 
     private final SimNetwork network;

@@ -11,12 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hundreds of small clusters to which random things happen in random order: crashes, starts, leaves, joins of each other
- * at the same moment, cut-off nodes, replaced links that lose what is on its way; in a second range of scenarios also stopped and slow nodes, loss one
- * way, duplicates, messages that overtake each other, several islands; in a third whole nodes that broadcast, write and offer services
- * meanwhile; in a fourth their clocks are wrong for a while; in a fifth their applications talk to each other. After each input of each node its
- * invariants are checked; when all has been quiet for a while, the overlay must be whole and symmetric, and whole nodes must know the same
- * and the truth.
+ * Hundreds of small clusters to which random things happen in random order: crashes, starts, leaves, joins of each
+ * other at the same moment, cut-off nodes, replaced links that lose what is in flight; in a second range of scenarios
+ * also stopped and slow nodes, loss one way, duplicates, messages that overtake each other, several islands; in a
+ * third full nodes that broadcast, write and offer services meanwhile; in a fourth their clocks are wrong for a while;
+ * in a fifth their applications talk to each other. After each input of each node its invariants are checked; when all
+ * has been quiet for a while, the overlay must be whole and symmetric, and full nodes must know the same and the
+ * truth.
  *
  * <p>{@code -Dsim.seed=42} runs one seed, {@code -Dsim.seeds=100000} runs that many from 0, or from {@code -Dsim.from}.
  * Seeds that failed once stay in {@link #REGRESSIONS}.
@@ -27,7 +28,7 @@ class RandomScenarioTests {
 
     private static final int SEEDS = 100;
 
-    /** Whole nodes take longer. */
+    /** Full nodes take longer. */
     private static final int WHOLE_SEEDS = 40;
 
     private static final int CLOCK_SEEDS = 12;

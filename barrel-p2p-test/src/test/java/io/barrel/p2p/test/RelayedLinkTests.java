@@ -132,7 +132,7 @@ class RelayedLinkTests {
             ask(one, other);
             List<NodeId> via = via(one, other);
 
-            // Before it: links may be made anew before the call returns.
+            // Before it: links may be made again before the call returns.
             Instant before = Instant.now();
             one.p2p().keyRotation().rotateCertificate();
 

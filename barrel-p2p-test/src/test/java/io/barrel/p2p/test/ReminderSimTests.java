@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which node handles a reminder when, on whole nodes in the simulator. */
+/** Which node handles a reminder when, on full nodes in the simulator. */
 @Tag("long")
 class ReminderSimTests {
 

@@ -131,7 +131,7 @@ public final class ReminderWatch implements SimProtocols.Listener {
         return missing;
     }
 
-    /** How many reminders were begun more than once, as when a node dies that is at work. */
+    /** How many reminders were begun more than once, as when a node dies that is running. */
     public int begunTwice() {
         return doubles().size();
     }

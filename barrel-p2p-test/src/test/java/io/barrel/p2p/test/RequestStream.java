@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Every node sends numbered requests to every other one, as fast as they are answered, and every node looks whether they come
- * in order. Some are always under way.
+ * Every node sends numbered requests to every other one, as fast as they are answered, and every node looks whether
+ * they come in order. Some are always in progress.
  */
 final class RequestStream implements AutoCloseable {
 
@@ -87,7 +87,7 @@ final class RequestStream implements AutoCloseable {
         return List.copyOf(failures);
     }
 
-    /** Sends no more and waits for what is under way. */
+    /** Sends no more and waits for what is in progress. */
     void finish() {
         stopping.set(true);
         for (Thread sender : senders) {

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Revocation among whole nodes in the simulator: it reaches all that live, those that come later too, and it stays. */
+/** Revocation among full nodes in the simulator: it reaches all that live, those that come later too, and it stays. */
 @Tag("long")
 class RevocationSimTests {
 

@@ -32,7 +32,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Whole nodes of which one revokes another: on all that honour it, its links end, none comes up, and a restart changes nothing. */
+/**
+ * Full nodes of which one revokes another: on all that honour it, its links end, none comes up, and a restart changes
+ * nothing.
+ */
 class RevocationTests {
 
     private static final int NODES = 5;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole nodes in the simulator: what they believe of each other while some die, stand still or are cut off. */
+/** Full nodes in the simulator: what they believe of each other while some die, pause or are cut off. */
 @Tag("long")
 class RosterSimTests {
 

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** A small cluster to which one random thing after the other happens, often within the latency of a message. */
+/** A small cluster under a sequence of random steps, often less than the latency of a message apart. */
 class Scenario {
 
     private final SplittableRandom random;

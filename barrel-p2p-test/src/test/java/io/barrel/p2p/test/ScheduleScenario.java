@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * A job that runs each second, while nodes are killed, stand still, leave, come back and are separated by seed. At the end each tick has run, and each runs
- * once again.
+ * A job that runs each second, while nodes are killed, pause, leave, come back and are separated by seed. At the end
+ * each tick has run, and each runs once again.
  */
 final class ScheduleScenario {
 

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which node runs a job when, on whole nodes in the simulator. */
+/** Which node runs a job when, on full nodes in the simulator. */
 @Tag("long")
 class ScheduleSimTests {
 
@@ -177,7 +177,7 @@ class ScheduleSimTests {
         assertThat(runsSince(right)).hasSizeBetween(5, 8);
     }
 
-    /** Twenty by chance, and those that once lost a tick: a node that knew nobody wrote the job anew. */
+    /** Twenty by chance, and those that once lost a tick: a node that knew nobody wrote the job again. */
     @Test
     void noTickIsMissingWhateverHappensToNodesAndNetwork() {
         LongStream.concat(LongStream.range(0, 20), LongStream.of(20, 60, 168, 272))
@@ -221,7 +221,7 @@ class ScheduleSimTests {
             while (watch.runs().size() == before) {
                 cluster.settle(Duration.ofMillis(10));
             }
-            // Near the end of the run, so that the others have heard of its beginning.
+            // Near the end of the run, so that the others have learned of its beginning.
             cluster.settle(Duration.ofMillis(180)).crash(node(watch.lastRun().node));
         }
         cluster.settle(Duration.ofMinutes(10));

@@ -123,7 +123,7 @@ public final class SeatWatch implements SimProtocols.Listener {
         return grants;
     }
 
-    /** For how long seats had no holder before they were granted, in milliseconds; begins anew. */
+    /** For how long seats had no holder before they were granted, in milliseconds; begins again. */
     public List<Long> takeGaps() {
         List<Long> taken = List.copyOf(gaps);
         gaps.clear();

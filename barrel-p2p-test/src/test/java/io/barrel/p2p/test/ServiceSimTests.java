@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The registry of services of whole nodes in the simulator: who offers what follows who is there, and nothing else. */
+/** The registry of services of full nodes in the simulator: who offers what follows who is there, and nothing else. */
 class ServiceSimTests {
 
     private static final int NODES = 20;

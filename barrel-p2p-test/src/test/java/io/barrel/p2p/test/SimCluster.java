@@ -66,7 +66,7 @@ public final class SimCluster {
         return this;
     }
 
-    /** Simulates whole nodes, including gossip and roster, instead of HyParView only. */
+    /** Simulates full nodes, including gossip and roster, instead of HyParView only. */
     public SimCluster whole(SimSettings newSettings) {
         requireNotStarted();
         settings = newSettings;
@@ -237,7 +237,7 @@ public final class SimCluster {
         return each(choice, node -> network().slow(node, Math.toIntExact(each.toMillis())));
     }
 
-    /** Replaces each link with this probability: messages on their way are lost, and neither end is told. */
+    /** Replaces each link with this probability: messages in flight are lost, and neither end is notified. */
     public SimCluster replaceLinks(double probability) {
         network().replaceLinks(probability);
         return this;
@@ -321,8 +321,8 @@ public final class SimCluster {
     }
 
     /**
-     * Edges that only one side has, and still has a minute later. Until then a shuffle has used each edge, and so ended
-     * those whose other side never heard of them. Lets that minute pass.
+     * Edges that only one side has, and still has a minute later. Until then a shuffle has used each edge, and so
+     * ended those whose other side never learned of them. Lets that minute pass.
      */
     public List<String> lastingOneWayEdges() {
         List<String> before = oneWayEdges();

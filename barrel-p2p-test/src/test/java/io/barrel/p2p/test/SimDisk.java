@@ -15,8 +15,8 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * The disk of a simulated node. Changes are gathered and written together, a little later; when the process ends before, they are lost. By seed it is slow, or
- * full for a while.
+ * The disk of a simulated node. Changes are batched and written a little later; if the process ends before, they are
+ * lost. Depending on the seed it is slow, or full for a while.
  */
 final class SimDisk {
 
@@ -45,7 +45,7 @@ final class SimDisk {
         failures = probability;
     }
 
-    /** Tells this observer, in place of any other, each change when it has been written. */
+    /** Replaces the observer, which receives each change when it has been written. */
     void observe(Consumer<NodeOutput.Keep> newObserver) {
         observer = newObserver;
     }
@@ -76,7 +76,7 @@ final class SimDisk {
         return setAside;
     }
 
-    /** Carries out what a durable part asks of the disk. */
+    /** Applies the disk requests of a durable state. */
     void carryOut(NodeOutput.OfSync of) {
         if (of.output() instanceof SyncOutput.SetAside aside) {
             setAside.addAll(aside.entries());

@@ -62,7 +62,7 @@ final class SimLink {
         return route == null || from == dialler ? route : route.reversed();
     }
 
-    /** The link no longer needs other nodes. Messages on their way are lost. */
+    /** The link no longer needs other nodes. Messages in flight are lost. */
     void becomeDirect() {
         route = null;
         replace();
@@ -95,7 +95,7 @@ final class SimLink {
         return end == dialler ? diallerMute : listenerMute;
     }
 
-    /** Messages on their way are lost, and neither end notices, because the connection was replaced by another. */
+    /** Messages in flight are lost, and neither end notices, because the connection was replaced by another. */
     void replace() {
         epoch++;
     }

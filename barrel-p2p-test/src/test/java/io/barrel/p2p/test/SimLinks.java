@@ -440,7 +440,7 @@ final class SimLinks {
         return network.between(times.detectionMin(), times.detectionMax());
     }
 
-    /** Replaces each link with this probability. Messages on their way are lost; the ends learn of the new link. */
+    /** Replaces each link with this probability. Messages in flight are lost; the ends learn of the new link. */
     void replaceSome(List<SimNode> nodes, double probability) {
         for (SimNode node : nodes) {
             for (SimLink link : node.links()) {

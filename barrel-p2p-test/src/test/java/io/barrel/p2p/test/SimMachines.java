@@ -14,7 +14,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the machines of simulated nodes, which are those of production. */
+/** Creates the state machines of simulated nodes, which are those of production. */
 final class SimMachines {
 
     private final SimNetwork network;

@@ -24,7 +24,7 @@ final class SimMessages {
     private final SimNetwork network;
     private Listener listener = new Listener() {};
 
-    /** Is told of the results of messages. */
+    /** Receives the results of messages. */
     interface Listener {
 
         /** A handler got a message. */

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes, links and virtual time. Events happen one after the other, by time and then by the order in which they were
- * added. All randomness comes from one seed, so a run can be repeated. For one thread.
+ * The discrete-event simulator: nodes, links and virtual time. Events run one at a time, ordered by time and then by
+ * insertion. All randomness comes from one seed, so a run can be repeated. For one thread.
  */
 final class SimNetwork {
 
@@ -194,7 +194,7 @@ final class SimNetwork {
         }
     }
 
-    /** The time of day, in milliseconds since 1970. */
+    /** The wall-clock time, in milliseconds since 1970. */
     long wall() {
         return EPOCH + skipped + now;
     }
@@ -209,7 +209,7 @@ final class SimNetwork {
         return wall() + node.clockAhead();
     }
 
-    /** Two nodes told each other the time in a handshake. Skipped if both clocks are right, as in most runs. */
+    /** Two nodes exchanged their times in a handshake. Skipped if both clocks are right, as in most runs. */
     void clocksRead(SimNode one, SimNode other, boolean proven) {
         if (one.clockAhead() != 0 || other.clockAhead() != 0) {
             input(one, new NodeInput.ClockRead(other.id(), wall(other), proven));
@@ -339,7 +339,7 @@ final class SimNetwork {
         links.replaceSome(nodes, probability);
     }
 
-    /** An event reaches a node: it happens now, or when the node has time for it. */
+    /** Dispatches an event to a node: it runs now, or when the node is neither paused nor busy. */
     void reach(SimNode node, Runnable event) {
         if (node.inbox().isFree(now)) {
             event.run();

@@ -116,7 +116,7 @@ final class SimNode {
         return whole;
     }
 
-    /** The incarnation that it tells others. */
+    /** The incarnation that it announces to others. */
     long stamp() {
         return stamp;
     }

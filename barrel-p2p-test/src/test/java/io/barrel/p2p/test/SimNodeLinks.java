@@ -5,8 +5,8 @@ import io.barrel.p2p.transport.Link;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * The links as a simulated node knows them. Keep-alives are not simulated: a link counts as heard while its other end
- * answers.
+ * The links as a simulated node knows them. Keep-alives are not simulated: a link counts as alive while its other end
+ * is responsive.
  */
 final class SimNodeLinks implements NodeLinks {
 

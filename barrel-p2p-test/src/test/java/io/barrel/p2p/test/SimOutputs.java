@@ -23,7 +23,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Carries out what the machines of simulated nodes ask for. */
+/** Applies the outputs of the state machines of simulated nodes. */
 final class SimOutputs {
 
     private final SimNetwork network;

@@ -101,7 +101,7 @@ final class SimPaths {
     }
 
     /**
-     * How much later a message arrives because packets of it are lost and sent again, each time after twice the wait.
+     * The delay of a message from retransmitting its lost packets, with exponential backoff.
      */
     long repeats(SimNode from, SimNode to) {
         double rate = rate(from, to);

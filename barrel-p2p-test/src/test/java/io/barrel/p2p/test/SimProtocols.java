@@ -46,7 +46,7 @@ public final class SimProtocols {
         this.network = network;
     }
 
-    /** Is told what nodes publish to their applications. */
+    /** Receives what nodes publish to their applications. */
     public interface Listener {
 
         /**
@@ -62,13 +62,13 @@ public final class SimProtocols {
         /** Something that another node sent was refused. */
         default void refused(int node, NodeOutput.Refused refused) {}
 
-        /** A replicated part has notified its clients. */
+        /** A replicated state has notified its clients. */
         default void notified(int node, PartNotice notice) {}
 
-        /** A part has answered a command of the application. */
+        /** A replicated state has answered a command of the application. */
         default void answered(int node, Command command, Answer answer) {}
 
-        /** A durable part has asked something of the disk, or has something to report. */
+        /** A durable state has asked something of the disk, or has something to report. */
         default void sync(int node, NodeOutput.OfSync output) {}
 
         /** The hand-over of a node that stops has ended. */
@@ -94,11 +94,11 @@ public final class SimProtocols {
         REPLICA,
         /** Messages between applications. */
         MESSAGE,
-        /** Routes, and packets on their way over other nodes. */
+        /** Routes, and packets in flight over other nodes. */
         RELAY
     }
 
-    /** Tells this listener, in place of any other, what happens from now on. */
+    /** Replaces the listener for the outputs of nodes. */
     public void listen(Listener listener) {
         network.listen((node, output) -> {
             if (output instanceof GossipOutput.Deliver deliver) {
@@ -132,7 +132,7 @@ public final class SimProtocols {
                 publisher, () -> network.input(publisher, new NodeInput.Publish(topic, ByteBuffer.wrap(payload))));
     }
 
-    /** Tells this listener, in place of any other, the results of messages. */
+    /** Replaces the listener for the results of messages. */
     void listen(SimMessages.Listener listener) {
         network.messages().listen(listener);
     }
@@ -196,7 +196,7 @@ public final class SimProtocols {
         return network.disk(network.node(node));
     }
 
-    /** Runs a task when the changes that a node was told until now are on its disk. Never runs it if it ends before. */
+    /** Runs a task when the changes submitted to a node so far are on its disk; never if the node ends before. */
     void stored(int node, Runnable task) {
         SimNode target = network.node(node);
         int life = target.incarnation();

@@ -33,7 +33,7 @@ final class SimRelays {
     /** One direction of a link. */
     private record Direction(SimLink link, SimNode to) {}
 
-    /** A message on its way. */
+    /** A message in flight. */
     private record Flight(long id, Direction way, int epoch, ProtocolMessage message) {}
 
     SimRelays(SimNetwork network, SimLinks links, SimPaths paths) {

@@ -2,7 +2,7 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What every cluster must be in the end. */
+/** Assertions on the final overlay of a simulated cluster. */
 final class SoundOverlay {
 
     private SoundOverlay() {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** A scenario of whole nodes whose applications also talk to each other. */
+/** A scenario of full nodes whose applications also send messages to each other. */
 final class TalkingScenario extends WholeScenario {
 
     private static final List<String> ADDRESSES = List.of("desk", "till", SimMessages.UNHANDLED);

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-/** A promise that a simulated deployment has broken. */
+/** A guarantee that a simulated deployment has violated. */
 record Violation(Kind kind, String detail) {
 
     enum Kind {

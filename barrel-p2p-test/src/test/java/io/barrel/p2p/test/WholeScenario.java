@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A scenario of whole nodes, which broadcast, write to a map and offer services while their machines and their network fail. It keeps the
- * books: what every node must know in the end.
+ * A scenario of full nodes, which broadcast, write to a map and offer services while their machines and their network
+ * fail. It tracks what every node must know in the end.
  */
 class WholeScenario extends FaultScenario {
 

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whole nodes, with keys, pins and files, whose clocks were wrong for a while. */
+/** Full nodes, with keys, pins and files, whose clocks were wrong for a while. */
 class WrongClockTests {
 
     private static final Duration HOUR = Duration.ofHours(1);

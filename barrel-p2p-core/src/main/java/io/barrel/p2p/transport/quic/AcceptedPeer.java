@@ -8,22 +8,22 @@ import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The peer of an accepted connection, wherever it is. The codec is shown this as the sender of every packet of the connection, so for
- * the codec the peer stays where the connection began. On a second path it would send much before the address is proved, not know
- * which size the path carries, and repeat what was under way on the first one only a few packets at a time.
+ * A stable address for the peer of an inbound connection. The codec sees it as the sender of every packet, so it
+ * never notices a migration. On a second path it would send much before the address is validated, not know the path
+ * MTU, and retransmit what was in flight on the first path only a few packets at a time.
  *
- * <p>An observer could send copies of the peer's packets from elsewhere (RFC 9000, section 9.3). So an address from which the codec has
- * accepted a packet gets only a question, until the peer answers from there. Confined to the loop.
+ * <p>An observer could replay the peer's packets from another address (RFC 9000, section 9.3). So a new address from
+ * which the codec has accepted a packet gets only a probe, until the peer responds from there. Confined to the loop.
  */
 @SuppressWarnings("serial") // never serialized
 final class AcceptedPeer extends InetSocketAddress {
 
-    /** The most bytes of a packet to an address that is not proved: less than three times the smallest packet. */
+    /** Maximum size of a packet to an unvalidated address: less than three times the smallest packet. */
     private static final int MOST = 120;
 
     /**
-     * The fewest bytes of a packet with a question (see {@link LinkDatagram}). Smaller ones only confirm what came: they leave first
-     * while QUIC may send nothing else.
+     * Minimum size of a packet with a probe (see {@link LinkDatagram}). Smaller ones are pure acknowledgements: they
+     * leave first while QUIC may send nothing else.
      */
     private static final int LEAST = 96;
 
@@ -35,16 +35,16 @@ final class AcceptedPeer extends InetSocketAddress {
     /** Of the packet that is being handled. */
     private transient InetSocketAddress sender;
 
-    /** Where else the peer was heard last; null while the codec may see where packets come from. */
+    /** The other address from which a packet came last; null while the codec may see the real senders. */
     private transient @Nullable InetSocketAddress elsewhere;
 
-    /** Packets from there since the number was chosen. */
+    /** Packets from that address since the challenge was chosen. */
     private transient int heard;
 
-    /** What the peer has to answer from there; 0 if it need not. */
+    /** The challenge that the peer must echo from there; 0 if there is none. */
     private transient long number;
 
-    /** Whether a question to that address has not left yet. */
+    /** Whether a probe to that address is still to be sent. */
     private transient boolean asking;
 
     /** A peer that is where its connection began. */
@@ -55,7 +55,7 @@ final class AcceptedPeer extends InetSocketAddress {
         this.sender = first;
     }
 
-    /** Where the peer is. */
+    /** The current address of the peer. */
     InetSocketAddress present() {
         return present;
     }
@@ -65,7 +65,8 @@ final class AcceptedPeer extends InetSocketAddress {
         sender = packet.sender();
         QuicLink link = connection.link();
         if (!sender.equals(present) && link != null && !link.migration().isKnownToPeer()) {
-            // It answers no questions. So the codec sees where it is, and asks on a path whose size it does not know.
+            // It does not support probes. So the codec sees the real address, and validates a path whose MTU it does
+            // not know.
             SmallPackets packets = SmallPackets.of(connection.channel());
             packets.shrink();
             packets.next(0);
@@ -89,7 +90,7 @@ final class AcceptedPeer extends InetSocketAddress {
         return new DatagramPacket(packet.content(), packet.recipient(), this);
     }
 
-    /** How many packets were genuine, and no copies. */
+    /** How many packets the codec has accepted as authentic and not duplicates. */
     private long accepted() {
         QuicConnectionStats stats = connection.channel().collectStats().getNow();
         return stats == null ? 0 : stats.recv();
@@ -110,7 +111,7 @@ final class AcceptedPeer extends InetSocketAddress {
                 number = RANDOM.nextLong();
             } while (number == 0);
         }
-        // Questions and answers may be lost, but where none arrive, little else is to be lost with them.
+        // Probes may be lost, so they are repeated, with backoff: on a dead path little else should be lost with them.
         if (Integer.bitCount(++heard) == 1) {
             asking = true;
             SmallPackets.of(connection.channel()).next(MOST);
@@ -118,7 +119,7 @@ final class AcceptedPeer extends InetSocketAddress {
         }
     }
 
-    /** The peer has answered a question in the packet that is being handled. */
+    /** The packet that is being handled contains a probe response. */
     void answered(long answer) {
         QuicLink link = connection.link();
         if (number != 0 && answer == number && sender.equals(elsewhere) && link != null) {
@@ -128,7 +129,7 @@ final class AcceptedPeer extends InetSocketAddress {
         }
     }
 
-    /** Where the next packet of the codec goes, which has that size. */
+    /** The destination of the codec's next packet, which has that size. */
     InetSocketAddress towards(int size) {
         if (!asking || elsewhere == null || size < LEAST) {
             return present;

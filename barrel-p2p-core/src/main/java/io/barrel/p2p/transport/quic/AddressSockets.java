@@ -39,18 +39,18 @@ import org.slf4j.LoggerFactory;
 final class AddressSockets {
 
     /**
-     * The most sockets besides the first; packets to further addresses are answered from the address that the kernel
-     * prefers.
+     * The maximum number of sockets besides the first; packets to further addresses are answered from the address
+     * that the kernel prefers.
      */
     static final int MAX_SOCKETS = 64;
 
-    /** The most connections with a socket of their own. */
+    /** The maximum number of connections with a socket of their own. */
     static final int MAX_MOVED = 256;
 
-    /** The most peers for which the socket where they were last heard is remembered. */
+    /** Maximum number of peers whose last receiving socket is remembered. */
     private static final int MAX_HEARD = 4_096;
 
-    /** Within this time the peer learns that a connection has moved, and what it has sent before arrives. */
+    /** Within this time the peer learns of a migration, and its packets in flight arrive. */
     private static final long UNDER_WAY_SECONDS = 3;
 
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -81,7 +81,7 @@ final class AddressSockets {
 
         private transient Channel socket;
 
-        /** Whether it is to be reached from one address of this host only. */
+        /** Whether the connection is pinned to one local address. */
         private final boolean stays;
 
         Via(InetSocketAddress peer, Channel socket, boolean stays) {
@@ -186,8 +186,8 @@ final class AddressSockets {
     }
 
     /**
-     * Looks up which addresses the host has and uses them, unless there can be only one socket. On the loop, or before
-     * it reads; completes with how many sockets there are.
+     * Scans the addresses of the host and binds them, unless there can be only one socket. On the loop, or before it
+     * reads; completes with the number of sockets.
      */
     CompletionStage<Integer> look() {
         if (!possible) {
@@ -209,12 +209,12 @@ final class AddressSockets {
     }
 
     /**
-     * The peer's address in the form to dial: the kernel chooses the address that the packets leave from, and may
-     * change it until the peer is heard, or always.
+     * The peer's address in the form to dial: the kernel chooses the source address, and may change it until the peer
+     * responds, or always.
      */
     InetSocketAddress dialled(InetSocketAddress peer) {
         if (!follow) {
-            // It may have been heard at an address that this host has lost since.
+            // Its packets may have arrived at an address that this host has lost since.
             heard.remove(peer);
         }
         return new Via(peer, first, !follow);
@@ -266,7 +266,9 @@ final class AddressSockets {
         return before;
     }
 
-    /** Nothing is sent from that socket from now on: closes it, unless others use it, once what is under way to it has come. */
+    /**
+     * Nothing is sent from that socket any more: closes it, unless it is shared, once packets in flight have arrived.
+     */
     void leave(Channel socket) {
         if (moved.contains(socket)) {
             socket.eventLoop().schedule(() -> socket.close(), UNDER_WAY_SECONDS, TimeUnit.SECONDS);
@@ -291,7 +293,7 @@ final class AddressSockets {
         return via != null && via.socket.isOpen() ? via.socket : first;
     }
 
-    /** Whether this host has lost the address at which the connection to this peer is to stay. */
+    /** Whether this host has lost the local address to which the connection to this peer is pinned. */
     boolean isCutOff(InetSocketAddress peer) {
         return peer instanceof Via via && via.stays && !via.socket.isOpen();
     }

@@ -5,8 +5,8 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /**
- * Runs tasks when the packets that have come together are read, or else soon. What such a task sends shares a datagram with the
- * acknowledgement of those packets. Confined to the loop.
+ * Defers tasks to the end of the current read loop ({@code channelReadComplete}), or else runs them soon. What such a
+ * task sends shares a datagram with the acknowledgement of the packets read. Confined to the loop.
  */
 final class AfterRead implements Executor {
 

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which address of a host a dial tries, and when (RFC 8305, section 5): one after the other without waiting for
- * an answer, each shortly after the one before or as soon as that has failed. A state machine without I/O, confined to
- * the loop.
+ * Staggers the connection attempts of a dial over the addresses of a host (Happy Eyeballs, RFC 8305, section 5): each
+ * starts shortly after the previous one, or as soon as that has failed. A state machine without I/O, confined to the
+ * loop.
  */
 final class Attempts {
 
@@ -64,7 +64,7 @@ final class Attempts {
         }
     }
 
-    /** An attempt has failed. Returns whether there are others, under way or to come. */
+    /** An attempt has failed. Returns whether there are others, in flight or to come. */
     boolean failed(InetSocketAddress address) {
         underWay.remove(address);
         InetSocketAddress following = left.peek();
@@ -74,7 +74,7 @@ final class Attempts {
         return !left.isEmpty() || !underWay.isEmpty();
     }
 
-    /** A node answers at that address: begins no further attempt. The caller must cancel those under way. */
+    /** An attempt has connected: starts no further one. The caller must cancel those in flight. */
     void hold(InetSocketAddress address) {
         stop();
         for (int i = underWay.size() - 1; i >= 0; i--) {

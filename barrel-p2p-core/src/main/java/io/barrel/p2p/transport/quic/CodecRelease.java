@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A release of the codec that this package is compiled for. The build of barrel-p2p-netty-quic replaces the names.
+ * The version of the QUIC codec that this package is compiled for. The build of barrel-p2p-netty-quic replaces the
+ * names.
  *
  * @param version null if its jar was repackaged without the manifest
  */

@@ -9,7 +9,7 @@ import io.netty.incubator.codec.quic.QuicTokenHandler;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The QUIC settings of both directions. */
+/** Builds Netty's QUIC server and client codecs with this transport's settings. */
 final class Codecs {
 
     /** A whole frame fits. */
@@ -28,7 +28,10 @@ final class Codecs {
     private static final int MAX_STREAMS = 64;
     private static final int DATAGRAM_QUEUE = 64;
 
-    /** Room for a peer whose changes of address the codec sees (see {@link AcceptedPeer}): with 8 ids, the eighth stalls the connection. */
+    /**
+     * For a peer whose migrations the codec sees (see {@link AcceptedPeer}): with 8 ids, the eighth stalls the
+     * connection.
+     */
     private static final int CONNECTION_IDS = 64;
 
     private Codecs() {}

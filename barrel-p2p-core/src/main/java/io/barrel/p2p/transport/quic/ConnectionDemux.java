@@ -16,9 +16,8 @@ import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells to which connection a packet belongs, by the 20-byte id that it carries (RFC 9000, section 17: at offset 6 of a long
- * header, 1 of a short one). A dial chooses its id here, and its packets go to the client codec; anything else goes to the server
- * codec.
+ * Routes packets by their 20-byte connection id (RFC 9000, section 17: at offset 6 of a long header, 1 of a short
+ * one). A dial chooses its id here, and its packets go to the client codec; anything else goes to the server codec.
  *
  * <p>A host with several addresses may answer from another one than was dialled. Such a packet counts as if it came
  * from the dialled address: only a peer that received the random id can use it, QUIC authenticates the content, and
@@ -74,7 +73,7 @@ final class ConnectionDemux extends ChannelDuplexHandler {
 
     /** A connection that a peer dialled. Peers keep the id that the codec gave it first. */
     void accepted(QuicChannel channel, AcceptedPeer peer) {
-        // Only its text tells the id: "QuicConnectionAddress{connId=…}".
+        // The id is only available from toString(): "QuicConnectionAddress{connId=…}".
         String text = String.valueOf(channel.localAddress());
         byte[] id = ByteBufUtil.decodeHexDump(text, text.indexOf('=') + 1, 2 * LENGTH);
         if (add(id, peer)) {

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of one transport, what they have in common, and their counts. Confined to the loop; the counts may be
- * read by any thread.
+ * The connections of one transport, their shared services, and their counters. Confined to the loop; the counters may
+ * be read by any thread.
  */
 final class Connections {
 
@@ -136,7 +136,7 @@ final class Connections {
         handshakeLog.close();
     }
 
-    /** Tells the packets of connections apart. */
+    /** Routes packets to connections. */
     ConnectionDemux demux() {
         return demux;
     }
@@ -146,7 +146,7 @@ final class Connections {
         return sockets;
     }
 
-    /** When the links send keep-alives. */
+    /** Schedules the keep-alives of the links. */
     KeepAliveTurns turns() {
         return turns;
     }

@@ -28,7 +28,7 @@ final class DataLanes {
     /** The owner of the lanes. */
     interface Owner extends FrameReader.Receiver {
 
-        /** A lane that was full has room. */
+        /** A lane that was full is writable again. */
         void drained(int lane);
     }
 

@@ -229,7 +229,7 @@ final class Dial implements HandshakeDriver.DialHandle {
     }
 
     /**
-     * The node that answered refused the cookie, and may accept another: it is dialled once more, with the whole bound.
+     * The node refused the cookie, and may accept another: it is dialled once more, with the full timeout.
      */
     @Override
     public void redial(List<Cookie> refused) {
@@ -244,7 +244,7 @@ final class Dial implements HandshakeDriver.DialHandle {
         dialler.connect(this, refusedBy);
     }
 
-    /** The link is up; the listener is told by the link. */
+    /** The link is up; it notifies the listener itself. */
     void succeeded() {
         if (several && authenticating != null) {
             dialler.order().beginWith(target.host(), authenticating.remote().getAddress());

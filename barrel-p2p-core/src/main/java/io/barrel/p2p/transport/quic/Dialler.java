@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The dials of a transport that are under way. Confined to the loop. */
+/** Starts and tracks the outbound connection attempts of a transport. Confined to the loop. */
 final class Dialler {
 
-    /** The most dials at once; more would gain nothing. */
+    /** The maximum number of dials at once; more would gain nothing. */
     static final int MAX_DIALS = 1_024;
 
     private final Connections connections;
@@ -75,7 +75,7 @@ final class Dialler {
         resolver.close();
     }
 
-    /** Dials under way. Any thread. */
+    /** Dials in flight. Any thread. */
     int count() {
         return count;
     }
@@ -90,7 +90,7 @@ final class Dialler {
         return relayed.apply(route);
     }
 
-    /** Opens a QUIC connection, and tells the dial how that went. */
+    /** Opens a QUIC connection, and reports the result to the dial. */
     void connect(Dial dial, InetSocketAddress address) {
         InetSocketAddress remote = socket.dialled(address);
         byte[] id = demux.newConnectionId(remote);

@@ -7,15 +7,18 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Cuts a stream into frames ({@code length:4 protocol:1 payload}); a payload is handed on without a copy. */
+/**
+ * Splits a stream into length-prefixed frames ({@code length:4 protocol:1 payload}); payloads are passed on without a
+ * copy.
+ */
 final class FrameReader extends ByteToMessageDecoder {
 
     /** Bytes of a frame before its payload. */
     static final int HEADER = Integer.BYTES + 1;
 
     /**
-     * Room is asked for so many times what has arrived of a frame, because to announce a long one costs the peer nothing. The buffer may
-     * have twice as much.
+     * Capacity is reserved for at most this multiple of what has arrived of a frame, because announcing a long one
+     * costs the peer nothing. The buffer may have twice as much.
      */
     private static final int AHEAD = 3;
 

@@ -14,18 +14,18 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outbound half of a stream of frames. Frames gather in one buffer, which leaves at the end of the loop's turn, or when
- * the write before it was taken: QUIC makes packets of each write, so small frames share them. What is written before there
- * is a stream waits for it. A large frame in a pooled buffer is not copied, and is a write of its own.
+ * Writes frames to a stream. Frames are coalesced in one buffer, which is flushed at the end of the loop iteration,
+ * or when the previous write has completed: QUIC packetizes each write, so small frames share packets. Frames are
+ * queued until the stream is open. A large frame in a pooled buffer is written separately, without a copy.
  */
 final class FrameWriter {
 
-    /** The most bytes that may wait for a peer that does not read. */
+    /** Maximum bytes that may wait for a peer that does not read. */
     static final int MAX_WAITING = 4 << 20;
 
     private static final int SMALLEST_BUFFER = 256;
 
-    /** A frame of at least so many bytes gets a buffer with more room. */
+    /** A frame of at least so many bytes gets a buffer with extra capacity. */
     private static final int LARGE = 32 << 10;
 
     private final Executor afterRead;
@@ -58,8 +58,9 @@ final class FrameWriter {
      * A writer to a stream that is not open yet.
      *
      * @param afterRead runs what sends frames, on the loop
-     * @param ahead how much more room a buffer has that begins with a large frame, in bytes: it need not grow then for those that follow
-     * @param onTaken run when a write was taken
+     * @param ahead extra capacity in bytes of a buffer that starts with a large frame, so that it need not grow for
+     * later ones
+     * @param onTaken run when a write has completed
      * @param onFailure run when a write failed
      */
     FrameWriter(Executor afterRead, ByteBufAllocator allocator, int ahead, Runnable onTaken, Runnable onFailure) {
@@ -95,7 +96,7 @@ final class FrameWriter {
         return true;
     }
 
-    /** Puts the header before the content of a frame, where that is; false if the frame must be copied. */
+    /** Prepends the header in the frame's own pooled buffer; false if the frame must be copied. */
     private boolean hold(Frame frame) {
         PooledBuffer pooled = frame.pooled();
         if (pooled == null || frame.size() < BufferPool.WORTHWHILE) {

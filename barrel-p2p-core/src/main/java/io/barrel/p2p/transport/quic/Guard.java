@@ -10,8 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Guards the work for single connections, whose failures Netty would only log, or keep in a future that nobody reads. Anyone who can send a packet
- * causes such work, so only a {@link LinkageError} ends the node: no input causes one while the class path is sound.
+ * Catches failures of per-connection work, which Netty would only log, or keep in a future that nobody reads. Anyone
+ * who can send a packet causes such work, so only a {@link LinkageError} stops the node: no input causes one while
+ * the class path is intact.
  *
  * <p>On the loop, whose thread has {@link io.barrel.p2p.transport.TransportConfig#failed} as its handler of uncaught exceptions.
  */

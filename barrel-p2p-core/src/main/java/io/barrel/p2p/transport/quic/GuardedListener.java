@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps failures of the node's own code from the codecs, which would treat them as errors of the peer. They end the node, unless they may be due to
- * what a peer sent: then only that input is lost.
+ * Keeps exceptions of the node's own code away from the codecs, which would treat them as errors of the peer. They
+ * stop the node, unless a peer's input may have caused them: then only that input is dropped.
  */
 final class GuardedListener implements TransportListener {
 

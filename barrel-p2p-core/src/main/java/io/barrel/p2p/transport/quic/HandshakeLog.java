@@ -35,7 +35,7 @@ final class HandshakeLog {
 
     private static final Logger log = LoggerFactory.getLogger(HandshakeLog.class);
 
-    /** What happens in a healthy cluster. */
+    /** Failures that are expected in a healthy cluster. */
     private static final Set<AuthFailure> ORDINARY =
             EnumSet.of(AuthFailure.SELF, AuthFailure.NAME_MISMATCH, AuthFailure.STALE_INCARNATION);
 

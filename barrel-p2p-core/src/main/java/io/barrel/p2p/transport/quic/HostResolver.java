@@ -116,7 +116,7 @@ final class HostResolver implements AutoCloseable {
         return result;
     }
 
-    /** Gives up what is being resolved. */
+    /** Abandons pending look-ups. */
     @Override
     public void close() {
         executor.shutdownNow();

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches a link: each quarter of the idle timeout it sends a keep-alive if nothing has come since the last time, and ends the link
- * when nothing comes back. While frames are under way it checks whether they arrive, on unwatched links too. Also keeps the link's
- * figures.
+ * Monitors a link: each quarter of the idle timeout it sends a keep-alive if nothing was received since the last
+ * tick, and closes the link when nothing comes back. While frames are in flight it checks for stalls, on unwatched
+ * links too. Also keeps the link's statistics.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class KeepAlive {
@@ -130,7 +130,7 @@ final class KeepAlive {
         }
     }
 
-    /** Follows an advice; returns whether the peer is to be asked. */
+    /** Applies an action of the stall detector; returns whether to probe the peer. */
     private boolean follow(Passage.Advice advice) {
         if (advice == Passage.Advice.SHRINK) {
             log.atDebug()
@@ -155,7 +155,7 @@ final class KeepAlive {
         return advice == Passage.Advice.ASK;
     }
 
-    /** Asks the peer for an answer with that number. */
+    /** Sends a probe with that number. */
     void ask(long number) {
         say(LinkDatagram.QUESTION, number);
     }
@@ -166,7 +166,7 @@ final class KeepAlive {
         LinkDatagram datagram = LinkDatagram.decode(content);
         if (datagram.kind() == LinkDatagram.QUESTION) {
             QuicLink link = connection.link();
-            // An answer to a number proves that this node can be reached at its new port.
+            // Echoing a challenge proves that this node can be reached at its new port.
             if (datagram.number() == 0 || link == null || !link.migration().isUnheard()) {
                 say(LinkDatagram.ANSWER, datagram.number());
             }
@@ -196,7 +196,10 @@ final class KeepAlive {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /** Refreshes the figures; returns how many packets came so far. On the loop, where the codec answers at once. */
+    /**
+     * Refreshes the statistics; returns the count of received packets. On the loop, where the codec responds
+     * synchronously.
+     */
     private long sample() {
         QuicConnectionPathStats path = channel.collectPathStats(0).getNow();
         if (path != null) {
@@ -240,7 +243,7 @@ final class KeepAlive {
         return hearing.silence(now());
     }
 
-    /** Any thread. On the loop the figures are of this moment; elsewhere of the last tick or question. */
+    /** Any thread. On the loop the statistics are current; elsewhere they are those of the last tick or call. */
     LinkStatistics statistics() {
         if (channel.eventLoop().inEventLoop()) {
             sampleIfOpen();
@@ -251,7 +254,7 @@ final class KeepAlive {
                     sampleIfOpen();
                 });
             } catch (RejectedExecutionException e) {
-                // The transport is closed; the last figures are returned.
+                // The transport is closed; the last statistics are returned.
                 return figures();
             }
         }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Lets links check their peers and send keep-alives together, so that the loop wakes once for many links. A turn has few enough not
- * to delay what else the loop has to do. Confined to the loop.
+ * Runs the keep-alive checks of links in groups, so that the loop wakes once for many links. A group is small enough
+ * not to delay other work of the loop. Confined to the loop.
  */
 final class KeepAliveTurns {
 
@@ -38,11 +38,11 @@ final class KeepAliveTurns {
         return turn;
     }
 
-    /** The links that act at the same time. */
+    /** The links that are checked together. */
     final class Turn {
 
         private final Set<Runnable> links = new LinkedHashSet<>();
-        /** Not checked in the next turn, so that their peers have a period to answer. */
+        /** Skipped in the next tick, so that their peers have a period to respond. */
         private final Set<Runnable> joined = new LinkedHashSet<>();
 
         private boolean hasRoom() {

@@ -11,7 +11,10 @@ import java.util.Optional;
 /** {@link LinkMessage}s as Protocol Buffers bytes ({@code link.proto}). */
 final class LinkCodec {
 
-    /** The largest encoded message, in bytes: today's have at most 11; the rest is room for fields of later versions. */
+    /**
+     * Maximum encoded size in bytes: today's messages have at most 11; the rest is reserved for fields of later
+     * versions.
+     */
     static final int MAX_BYTES = 1 << 10;
 
     private LinkCodec() {}

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBufAllocator;
  * unknown kind only shows that the peer is alive.
  *
  * @param kind {@link #ALIVE}, {@link #QUESTION}, {@link #ANSWER} or {@link #NARROW}
- * @param number of a question, and of its answer
+ * @param number of a probe, echoed in its response
  * @param arrived bytes of frames that have arrived at the node that answers
  */
 record LinkDatagram(int kind, long number, long arrived) {
@@ -16,7 +16,7 @@ record LinkDatagram(int kind, long number, long arrived) {
     /** A keep-alive. */
     static final int ALIVE = 0;
 
-    /** Is answered at once. */
+    /** A probe, which is answered at once. */
     static final int QUESTION = 1;
 
     static final int ANSWER = 2;
@@ -26,7 +26,7 @@ record LinkDatagram(int kind, long number, long arrived) {
 
     private static final int QUESTION_BYTES = 1 + Long.BYTES;
 
-    /** Makes a packet with a question larger than one that only confirms others, so that {@link AcceptedPeer} knows it. */
+    /** Makes a packet with a probe larger than a pure acknowledgement, so that {@link AcceptedPeer} recognizes it. */
     private static final int PADDING = 46;
 
     private static final int ANSWER_BYTES = QUESTION_BYTES + Long.BYTES;

@@ -13,17 +13,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves a link to another port of the node that dialled it. That node sends from the new port at once. The other end sends to the
- * former one until it has asked at the new one and got the answer. If nothing comes to the new port, the former one is used again,
- * before either end takes the other for lost. The node that was dialled asks the other end to move. Confined to the loop.
+ * Migrates a link to another port of the node that dialled it. That node sends from the new port at once. The other
+ * end keeps sending to the old port until it has validated the new one with a probe. If nothing arrives at the new
+ * port, the link falls back to the old one before either end times out. The node that was dialled requests the
+ * migration from the other end. Confined to the loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // tasks of the loop, which do nothing when the link has ended
 final class Migration {
 
-    /** How often a link moves. Nodes of the first release have room for 64 addresses, and a NAT may need some of them. */
+    /**
+     * Maximum number of migrations of a link. Nodes of the first release support 64 addresses, and a NAT may need some
+     * of them.
+     */
     static final int MAX_MOVES = 40;
 
-    /** How often the peer is told of a new port until it is heard there. */
+    /** Interval of pings from a new port until the peer responds there. */
     private static final long ANNOUNCE_MILLIS = 200;
 
     private static final Logger log = LoggerFactory.getLogger(Migration.class);
@@ -35,12 +39,12 @@ final class Migration {
     private final AddressSockets sockets;
     private final Connections connections;
 
-    /** Who is told when the move ends; null while there is none. */
+    /** Called when the migration ends; null while there is none. */
     private @Nullable Consumer<@Nullable MigrationException> waiting;
 
     private @Nullable Future<?> bound;
 
-    /** The socket that was used before, until the peer is heard at the new one. */
+    /** The previous socket, until a packet of the peer arrives at the new one. */
     private @Nullable Channel former;
 
     private int moves;
@@ -103,7 +107,7 @@ final class Migration {
         announce();
     }
 
-    /** Packets from the new port make the peer ask there, and its question may be lost. */
+    /** Packets from the new port make the peer probe it, and its probe may be lost. */
     private void announce() {
         if (former != null) {
             keepAlive.ping();
@@ -126,12 +130,12 @@ final class Migration {
         }
     }
 
-    /** Whether the peer runs a version that moves links, and answers the questions that this takes. */
+    /** Whether the peer runs a version that supports migration and its probes. */
     boolean isKnownToPeer() {
         return peer.session().capabilities().contains(Link.MIGRATION);
     }
 
-    /** Whether this node sends from a new port, and has not heard the peer there. */
+    /** Whether this node sends from a new port, and has received nothing there yet. */
     boolean isUnheard() {
         return former != null;
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The native QUIC library, and why it cannot be loaded. Netty unpacks it into the {@link NettyDirectory}. */
+/** Loads the native QUIC library, and diagnoses failures. Netty unpacks it into the {@link NettyDirectory}. */
 final class NativeLibrary {
 
     private static final String ARTIFACT = "netty-incubator-codec-native-quic";
@@ -47,7 +47,7 @@ final class NativeLibrary {
     }
 
     /**
-     * Finds the cause of a failure to load it. What no setting can mend comes first.
+     * Finds the cause of a failure to load it. Causes that no setting can fix come first.
      *
      * @param platform as in the classifiers of Netty's jars
      * @param directoryProblem why it cannot be unpacked

@@ -10,7 +10,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A Netty event loop as the rest of the node sees it. If a task throws, the node must end; other tasks still run until it has. */
+/**
+ * Adapts a Netty event loop to {@link Loop}. If a task throws, the node must stop; other tasks still run until it has.
+ */
 final class NettyLoop implements Loop {
 
     private static final Logger log = LoggerFactory.getLogger(NettyLoop.class);

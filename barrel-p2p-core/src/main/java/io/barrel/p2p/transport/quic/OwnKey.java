@@ -9,8 +9,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Presents the one certificate of this node. Given the key itself, the codec would encrypt it into a key store and decrypt it again, which
- * takes longer than the rest of a TLS context. Any thread.
+ * A key manager with the single certificate of this node. Given the key itself, the codec would encrypt it into a key
+ * store and decrypt it again, which takes longer than the rest of a TLS context. Any thread.
  */
 final class OwnKey extends X509ExtendedKeyManager {
 

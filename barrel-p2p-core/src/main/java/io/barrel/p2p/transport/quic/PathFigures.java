@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the codec tells of the path of a link. On the loop, where the codec answers at once. */
+/** Reads the path statistics of a link from the codec. On the loop, where the codec responds synchronously. */
 final class PathFigures {
 
     private PathFigures() {}
 
     /**
-     * The path of a link; empty if the codec has no figures any more.
+     * The path of a link; empty if the codec has no statistics any more.
      *
      * @param since when the link came up
      */

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How large the datagrams of a connection may become. Each begins with {@link #UNPROBED} bytes; larger ones are sent when a
- * probe of their size was acknowledged (RFC 9000, section 14.3).
+ * The upper bound of path MTU discovery. Each connection begins with datagrams of {@link #UNPROBED} bytes; larger
+ * ones are sent when a probe of their size was acknowledged (RFC 9000, section 14.3).
  *
  * @param largest the largest UDP payload to probe for, at least {@link #UNPROBED}
  */

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * One QUIC connection from its first packet to its end: first connecting, then authenticating, then a link. It routes
- * new streams to their handlers, and tells exactly one of dial, authentication or link how it ended.
+ * The life cycle of one QUIC connection: connecting, authenticating, linked. Routes new streams to their handlers,
+ * and reports its end to exactly one of dial, authentication or link.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class QuicConnection extends ChannelInboundHandlerAdapter {
@@ -60,7 +60,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     private @Nullable QuicConnectionCloseEvent peerClose;
     private boolean active;
 
-    /** Why a dial was given up before the connection was up. */
+    /** The close reason to send once the connection is up, if the dial was abandoned before. */
     private CloseReason untold = CloseReason.NONE;
 
     private boolean ended;
@@ -118,13 +118,13 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
 
     private static PeerAddress address(InetSocketAddress socket) {
         String host = socket.getAddress().getHostAddress();
-        // Netty names the network card of every IPv6 address; 0 stands for none.
+        // Netty appends a zone to every IPv6 address; 0 stands for none.
         return new PeerAddress(host.endsWith("%0") ? host.substring(0, host.length() - 2) : host, socket.getPort());
     }
 
     /**
-     * Where this node sees the peer, as it tells the peer: without the name of this host's network card; null if other
-     * nodes or a relay of the application are in between.
+     * The observed address of the peer, as reported to it: without the IPv6 zone; null if other nodes or a relay of
+     * the application are in between.
      */
     @Nullable
     PeerAddress seenAddress() {
@@ -137,7 +137,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         return new PeerAddress(host, address.port());
     }
 
-    /** The way of its packets over other nodes, if it needs any. */
+    /** Its route over other nodes, if it is relayed. */
     Optional<Route> route() {
         return connections.route(remote);
     }
@@ -219,7 +219,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The peer has answered a question. */
+    /** The peer has responded to a probe. */
     void answered(long number) {
         if (peer != null) {
             peer.answered(number);
@@ -280,7 +280,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Closes the connection now; its owner is told soon. */
+    /** Closes the connection now; its owner is notified in a later task. */
     void close(CloseReason reason, String detail) {
         end(new LinkEnd(LinkEnd.By.US, reason), reason, detail);
     }
@@ -295,8 +295,8 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         if (active || dial == null || connections.isClosing()) {
             closeChannel(tellPeer);
         } else {
-            // If the peer ends the handshake at this moment, it cannot read what is sealed with keys of the handshake.
-            // So it is told when the connection is up; if that never is, the codec gives up by itself.
+            // If the peer finishes the handshake at this moment, it cannot read packets protected with handshake keys.
+            // So the close is sent once the connection is up; if it never is, the codec times out by itself.
             untold = tellPeer;
         }
         connections.execute(() -> report(end, detail));

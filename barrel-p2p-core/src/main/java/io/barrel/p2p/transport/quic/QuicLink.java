@@ -131,7 +131,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
         keepAlive.arrived(bytes);
     }
 
-    /** Tells the listener that the link is up. */
+    /** Notifies the listener that the link is up. */
     void announce(@Nullable Dial dial) {
         if (dial != null) {
             dial.succeeded();
@@ -332,7 +332,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
 
     private void onGoodbye(CloseReason reason) {
         if (state == State.LEAVING) {
-            // Both said goodbye at once: each has heard the other's last frame.
+            // Simultaneous goodbyes: each has received the other's last frame.
             onGoodbyeAck();
             return;
         }

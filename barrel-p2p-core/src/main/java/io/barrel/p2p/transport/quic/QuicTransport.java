@@ -140,7 +140,7 @@ final class QuicTransport implements TransportProvider.Bound {
         });
     }
 
-    /** Netty ends a loop or a channel after some errors, and would leave the node deaf. */
+    /** Netty closes a loop or a channel after some errors, and the node would silently stop receiving. */
     private void ended(String what) {
         if (!closeBegun.get()) {
             loop.fail(new IllegalStateException("Netty has closed the node's " + what));
@@ -236,7 +236,7 @@ final class QuicTransport implements TransportProvider.Bound {
         }
         finishing = true;
         connections.dropAll(CloseReason.SHUTDOWN);
-        // In a later task, after those that tell the listener how each link ended.
+        // In a later task, after those that report the end of each link to the listener.
         eventLoop.execute(() -> {
             connections.closeReports();
             socket.close();

@@ -6,12 +6,12 @@ import io.netty.util.UncheckedBooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Ends a turn of reading packets when it has taken a while, whatever is in them, so that the loop has time for other work. The JDK's sockets read
- * the packets of a turn before they are handled, so that only their number counts.
+ * Bounds a Netty read loop by time, whatever the packets contain, so that the event loop can do other work. With the
+ * JDK's sockets all packets of a read loop are read before they are handled, so that only their number counts.
  */
 final class ReadTurns extends DefaultMaxMessagesRecvByteBufAllocator {
 
-    /** Longer than the most packets take, unless what they bring is costly to handle. */
+    /** Longer than the maximum number of packets takes, unless they are costly to handle. */
     static final long LONGEST_NANOS = 1_000_000;
 
     private static final int MOST_PACKETS = 64;
@@ -23,7 +23,7 @@ final class ReadTurns extends DefaultMaxMessagesRecvByteBufAllocator {
      * For one kind of socket.
      *
      * @param packetSize the largest packet, in bytes
-     * @param nanos a clock that never goes back
+     * @param nanos a monotonic clock
      */
     ReadTurns(int packetSize, LongSupplier nanos) {
         super(MOST_PACKETS);

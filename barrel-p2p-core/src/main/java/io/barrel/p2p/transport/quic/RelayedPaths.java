@@ -29,15 +29,15 @@ import org.jspecify.annotations.Nullable;
 final class RelayedPaths {
 
     /**
-     * The most routes over one first node; beyond that the least used is forgotten. So no node can displace routes over
-     * others.
+     * The maximum number of routes over one first node; beyond that the least used is forgotten. So no node can
+     * displace routes over others.
      */
     static final int MAX_PER_RELAY = 256;
 
-    /** The most first nodes; beyond that the least used is forgotten with its routes. */
+    /** The maximum number of first nodes; beyond that the least used is forgotten with its routes. */
     static final int MAX_RELAYS = 1_024;
 
-    /** The most packets that wait for the end of a turn of the loop; more are lost, as may happen on any path. */
+    /** Maximum number of packets queued until the next loop task; more are dropped, as may happen on any path. */
     private static final int MAX_WAITING = 1_024;
 
     private static final int FIRST_ADDRESS = 0xF0000001;
@@ -122,7 +122,7 @@ final class RelayedPaths {
                 && host.getAddress().length == Integer.BYTES;
     }
 
-    /** Whether a packet is not for the socket; it is then on its way, or lost. */
+    /** Relays or drops a packet to a virtual address; false if it is for the socket. */
     boolean takes(DatagramPacket packet) {
         if (!isOurs(packet.recipient())) {
             return false;

@@ -209,7 +209,7 @@ final class SharedSocket extends AbstractChannel {
         };
     }
 
-    /** Passes on the packets of a socket, and continues to send when it has room again. */
+    /** Passes on the packets of a socket, and resumes sending when it is writable again. */
     private final class Feed extends ChannelInboundHandlerAdapter {
 
         @Override

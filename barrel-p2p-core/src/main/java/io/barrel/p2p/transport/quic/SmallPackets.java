@@ -6,8 +6,8 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.incubator.codec.quic.QuicChannel;
 
 /**
- * Limits the datagrams of a connection. The codec has no setting for it, but it fills the buffers that the allocator of the
- * connection's channel gives it, and no more. Confined to the loop.
+ * Limits the datagram size of a connection. The codec has no setting for it, but it fills the buffers that the
+ * allocator of the connection's channel gives it, and no more. Confined to the loop.
  */
 final class SmallPackets extends AbstractByteBufAllocator {
 

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How sockets are made and awaited. Netty's own library for Linux wakes a loop in half the processor time that the JDK takes.
+ * The Netty transport: epoll or NIO. Epoll wakes a loop in half the CPU time that the JDK takes.
  */
 @SuppressWarnings("deprecation")
 enum SocketKind {
@@ -93,7 +93,7 @@ enum SocketKind {
     /** IP_PMTUDISC_DO: packets are not fragmented. */
     private static final int ALWAYS = 2;
 
-    /** The best kind that there is. */
+    /** The best available transport. */
     static SocketKind present() {
         return Epoll.isAvailable() ? EPOLL : JDK;
     }
@@ -110,7 +110,7 @@ enum SocketKind {
     /** Keeps the packets of that socket from being fragmented; false if that is not possible. */
     abstract boolean forbidFragments(Channel socket);
 
-    /** Looked up once, when the first socket of the JDK needs it: only a socket tells which options there are. */
+    /** Looked up once, when the first NIO socket needs it: only a socket can list the supported options. */
     private static final class DontFragment {
 
         private static final Optional<SocketOption<Boolean>> OPTION = find();

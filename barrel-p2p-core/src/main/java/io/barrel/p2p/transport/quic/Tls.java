@@ -19,7 +19,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The TLS half of a connection: mutual, without early data. Any well-formed certificate is accepted: a peer is
+ * The TLS contexts of a transport: mutual TLS, without early data. Any well-formed certificate is accepted: a peer is
  * identified only by the authentication that follows, which is bound to both certificates. Any thread.
  *
  * <p>A connection keeps the certificate it began with. The native half of a context that is no longer used is freed by the
@@ -80,12 +80,12 @@ final class Tls {
         return new Contexts(server, client);
     }
 
-    /** The TLS half of a connection that the peer dialled. */
+    /** The TLS engine for an inbound connection. */
     QuicSslEngine server(QuicChannel channel) {
         return begin(channel).server.newEngine(channel.alloc());
     }
 
-    /** The TLS half of a connection that is dialled. */
+    /** The TLS engine for an outbound connection. */
     QuicSslEngine client(QuicChannel channel) {
         return begin(channel).client.newEngine(channel.alloc());
     }

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Live nodes of one cluster, who attacks them, and what must be seen of every attack. */
+/** Live nodes of one cluster, their attackers, and the assertions that hold for every attack. */
 final class AttackScene implements AutoCloseable {
 
     static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -38,7 +38,7 @@ final class AttackScene implements AutoCloseable {
     static final Cookie COOKIE = Cookie.of("only-we-know");
 
     private final Path base;
-    private final LogLines lines = LogLines.of(HandshakeLog.class);
+    private final LogLines lines = LogLines.of("io.barrel.p2p.transport.quic.HandshakeLog");
     private final Deque<Runnable> closers = new ArrayDeque<>();
     private final Map<String, NodeIdentity> identities = new HashMap<>();
 

@@ -11,7 +11,7 @@ import java.util.Scanner;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What this process has open, as Linux tells it. */
+/** The open file descriptors of this process, as Linux reports them. */
 final class Descriptors {
 
     private static final Path OPEN = Path.of("/proc/self/fd");

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A stream says the same however it is cut. */
+/** A stream decodes to the same frames however it is split. */
 class FrameReaderFuzzTests {
 
     @FuzzTest

@@ -17,7 +17,7 @@ class HandshakeLogTests {
 
     private final ManualLoop loop = new ManualLoop();
     private final HandshakeLog log = new HandshakeLog(loop);
-    private final LogLines lines = LogLines.of(HandshakeLog.class);
+    private final LogLines lines = LogLines.of("io.barrel.p2p.transport.quic.HandshakeLog");
     /** Each failure is of another peer. */
     private int peers;
 

@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Somebody with a key and the cookie over a raw connection: linked as any member, and says what he likes. */
+/** An attacker with a key and the cookie on a raw connection: linked like any member, it sends arbitrary frames. */
 final class HostileMember {
 
     final NodeId name;

@@ -108,7 +108,7 @@ class HostilePeerTests {
         try (TestNode a = TestNode.start("a");
                 TestNode b = TestNode.start("b");
                 TestNode honest = TestNode.start("honest");
-                LogLines log = LogLines.of(QuicLink.class)) {
+                LogLines log = LogLines.of("io.barrel.p2p.transport.quic.QuicLink")) {
             Link link = a.link(b);
             Link other = honest.link(b);
             QuicStreamChannel stream = Objects.requireNonNull(openStream(a, link, QuicConnection.DATA_TAG, new Deaf()));

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.KeyValuePair;
 
-/** What one class logs while this is open, down to debug level, with its key-values; kept off the console. */
+/** What one logger logs while this is open, down to debug level, with its key-values; kept off the console. */
 final class LogLines implements AutoCloseable {
 
     private final Logger logger;
@@ -30,9 +30,8 @@ final class LogLines implements AutoCloseable {
         logger.addAppender(appender);
     }
 
-    static LogLines of(Class<?> source) {
-        // The loggers have the same names with either codec.
-        return new LogLines((Logger) LoggerFactory.getLogger(source.getName().replace(".quic.netty.", ".quic.")));
+    static LogLines of(String logger) {
+        return new LogLines((Logger) LoggerFactory.getLogger(logger));
     }
 
     /** Each line as {@code message key=value key=value}. */

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** News of somebody with a key and the cookie who lies: about others, about the time, and again. */
+/** False gossip from an attacker with a key and the cookie: about others, about the time, and replayed. */
 @Tag("long")
 class MemberAttackTests {
 

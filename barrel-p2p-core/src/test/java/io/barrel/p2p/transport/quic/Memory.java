@@ -7,7 +7,7 @@ import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 
 /**
- * What this process holds.
+ * The memory usage of this process.
  *
  * @param heap bytes that are in use after a collection
  * @param direct bytes of direct buffers, the JDK's and Netty's

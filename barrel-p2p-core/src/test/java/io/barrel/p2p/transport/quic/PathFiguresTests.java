@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the codec tells of a link's path. */
+/** The path statistics that the codec reports for a link. */
 class PathFiguresTests {
 
     private static final int BYTES = 500_000;

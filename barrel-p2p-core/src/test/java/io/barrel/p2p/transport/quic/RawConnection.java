@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of a {@link RawPeer}: says any bytes on any stream and keeps what the other end says on its first one. */
+/**
+ * A connection of a {@link RawPeer}: sends any bytes on any stream and records what the other end sends on its first
+ * one.
+ */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class RawConnection extends ChannelInboundHandlerAdapter {
 

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The genuine handshake machine as a client over a raw connection, its sayings recorded, with whatever clock. */
+/** The real handshake machine as a client over a raw connection, with any clock; its messages are recorded. */
 final class RawHandshake {
 
     /** What it said, one element for each time it spoke. */

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** A QUIC endpoint without manners: it speaks the transport's TLS and ALPN and leaves the rest to the test. */
+/** A bare QUIC endpoint: it speaks the transport's TLS and ALPN and leaves the rest to the test. */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class RawPeer implements AutoCloseable {
 

@@ -9,7 +9,7 @@ import java.nio.channels.DatagramChannel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Senders with many addresses of the loopback network, as if they were made up; they hear what those would be sent. */
+/** Senders with many loopback addresses, as if these were spoofed; they receive what is sent to those addresses. */
 final class Spoofers implements AutoCloseable {
 
     /** QUIC version 1, section 17.2: the long header and its type, 3 for RETRY. */

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Restores the order of messages and drops repeated ones. Confined to the loop. */
+/** Restores the order of messages and drops duplicates. Confined to the loop. */
 final class Inbox {
 
     private final Consumer<Message> receiver;

@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One run of a node, from its start to its end, with its threads. It may be paused, and it may be killed. */
+/** The simulated process of a node, from one start to its end, with its threads. It may be paused or killed. */
 final class Life {
 
     /** How much may wait to be read in the socket and timers of a paused node. */

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One end of a connection, which first connects, then authenticates, then is a link, as a QUIC connection does. It
- * tells exactly one of these parts how it ended. Confined to the loop; the other end is reached only through the
+ * reports how it ended to exactly one of these phases. Confined to the loop; the other end is reached only through the
  * network.
  */
 final class MemoryConnection {
@@ -224,7 +224,7 @@ final class MemoryConnection {
         }
     }
 
-    /** Counts a packet. If the connection has ended, only answers that. */
+    /** Counts a packet. If the connection has ended, only resends the close. */
     private boolean heard(int bytes) {
         transport.received(bytes);
         if (!ended) {
@@ -261,7 +261,7 @@ final class MemoryConnection {
         }
     }
 
-    /** Closes the connection now. The part that uses it is told soon. */
+    /** Closes the connection now. The part that uses it is notified soon. */
     void close(CloseReason reason, String detail) {
         end(new LinkEnd(LinkEnd.By.US, reason), reason, detail);
     }

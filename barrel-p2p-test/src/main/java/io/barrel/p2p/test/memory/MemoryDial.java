@@ -9,7 +9,7 @@ import io.barrel.p2p.transport.Loop;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One dial: repeats its first packet until it is answered or the time is up. Ends exactly once. */
+/** One dial: retransmits its initial packet until it gets a response or times out. Ends exactly once. */
 final class MemoryDial implements HandshakeDriver.DialHandle {
 
     /** A lost first packet is sent again after a second, then after two: RFC 9002, section 6.2.2. */

@@ -9,7 +9,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** Runs one task at a time, each in its own turn. Waiting for its end lets virtual time pass. */
+/** A serial executor under virtual time, each task in its own event. Awaiting its termination advances the time. */
 final class MemoryExecutor extends AbstractExecutorService {
 
     private final Life life;

@@ -41,7 +41,7 @@ final class MemoryLink implements Link {
     private enum State {
         /** Frames are sent in both directions. */
         UP,
-        /** Our goodbye is on its way; frames of the peer are still accepted. */
+        /** Our goodbye is in flight; frames of the peer are still accepted. */
         LEAVING,
         /** The peer said goodbye: all its frames have arrived, and we send none. */
         LEFT
@@ -52,7 +52,7 @@ final class MemoryLink implements Link {
         this.peer = peer;
     }
 
-    /** Tells the listener that the link is up. */
+    /** Notifies the listener that the link is up. */
     void announce(@Nullable MemoryDial dial) {
         if (dial != null) {
             dial.succeeded();

@@ -4,10 +4,10 @@ import io.barrel.p2p.node.NodeOutput;
 import io.barrel.p2p.replica.ReplicaEntry;
 import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.EntryStore;
-import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.store.StoreFiles;
+import io.barrel.p2p.store.StoredEntries;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,9 +46,9 @@ public final class MemoryStore implements EntryStore {
 
     /** What it has, by the part. */
     @Override
-    public synchronized StoreContent load() {
+    public synchronized StoredEntries load() {
         lost = false;
-        return new StoreContent(copy(), null);
+        return new StoredEntries(copy(), null);
     }
 
     private Map<String, List<ReplicaEntry>> copy() {

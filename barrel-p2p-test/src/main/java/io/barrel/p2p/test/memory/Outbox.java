@@ -4,7 +4,7 @@ import io.barrel.p2p.transport.Loop;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Sends messages and repeats each until it is acknowledged. Confined to the loop. */
+/** Sends messages and retransmits each until it is acknowledged. Confined to the loop. */
 final class Outbox {
 
     /** As QUIC does with a short round trip: RFC 9002, section 6.2.1. */
@@ -24,7 +24,7 @@ final class Outbox {
         void carry(long number, Message message);
     }
 
-    /** A message on its way. */
+    /** A message in flight. */
     private static final class Sent {
         private final Message message;
         private Loop.Cancellable repeat = () -> {};

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The traffic of one end of a connection. */
+/** The traffic counters of one end of a connection. */
 final class Traffic {
 
     private final Instant since;

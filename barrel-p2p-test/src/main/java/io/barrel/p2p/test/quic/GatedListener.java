@@ -10,7 +10,7 @@ import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A listener that is told nothing once its node is dead. */
+/** A transport listener that drops all callbacks once its node is dead. */
 final class GatedListener implements TransportListener {
 
     private final TransportListener node;

@@ -2,7 +2,7 @@ package io.barrel.p2p.test.udp;
 
 import java.nio.ByteBuffer;
 
-/** A datagram on its way through the proxy. */
+/** A datagram in flight through the proxy. */
 final class Datagram {
 
     private final Flow flow;

@@ -4,7 +4,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Datagrams that wait for their time, bounded in number and in bytes. Confined to the proxy's thread. */
+/** A delay queue of datagrams, bounded in number and in bytes. Confined to the proxy's thread. */
 final class Departures {
 
     private static final int MAX_DATAGRAMS = 16_384;
@@ -14,7 +14,7 @@ final class Departures {
     private long turns;
     private int bytes;
 
-    /** Adds a datagram; false if there is no room. */
+    /** Adds a datagram; false if there is no capacity. */
     boolean add(Datagram datagram, long due) {
         if (waiting.size() >= MAX_DATAGRAMS || bytes + datagram.size() > MAX_BYTES) {
             return false;

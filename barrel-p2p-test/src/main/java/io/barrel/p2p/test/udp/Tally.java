@@ -1,6 +1,6 @@
 package io.barrel.p2p.test.udp;
 
-/** Counts one direction. Written by the proxy's thread, read by any. */
+/** The datagram counters of one direction. Written by the proxy's thread, read by any. */
 @SuppressWarnings("NonAtomicVolatileUpdate") // written by one thread only
 final class Tally {
 

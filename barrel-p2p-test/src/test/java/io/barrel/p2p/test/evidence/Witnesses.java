@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** What all nodes say of one, and of the services it offers: when, in milliseconds since it is watched, or how often. */
+/** Records the events of all nodes about one member and its services: milliseconds since the start, or counts. */
 final class Witnesses implements SimProtocols.Listener {
 
     private final LongSupplier clock;

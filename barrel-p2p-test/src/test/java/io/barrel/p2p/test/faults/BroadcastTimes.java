@@ -26,7 +26,7 @@ class BroadcastTimes {
     private static final int WARM_UP = 200;
     private static final Duration REST = Duration.ofSeconds(60);
 
-    /** Asking costs the processes time that a broadcast under way needs. */
+    /** Asking costs the processes time that a broadcast in progress needs. */
     private static final Duration UNDER_WAY = Duration.ofMillis(30);
 
     private static final Duration SETTLED = Duration.ofSeconds(2);

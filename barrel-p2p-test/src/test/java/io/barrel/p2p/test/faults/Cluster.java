@@ -24,7 +24,7 @@ final class Cluster implements AutoCloseable {
     /** Far beyond what any scenario takes here: a bound, not a requirement. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    /** How long an edge may be known to one end alone: the answer is on its way, on a machine that is busy. */
+    /** How long an edge may be known to one end alone: the answer is in flight, on a machine that is busy. */
     private static final Duration MOMENT = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(100);

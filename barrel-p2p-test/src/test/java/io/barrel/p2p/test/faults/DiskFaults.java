@@ -87,7 +87,7 @@ class DiskFaults {
         }
     }
 
-    /** The first node cannot start without its disk. It stands still, so that the others have only what is on theirs. */
+    /** The first node cannot start without its disk. It is paused, so that the others have only what is on theirs. */
     private static void killAndStart(Cluster cluster, boolean all) {
         if (!all) {
             cluster.node(1).freeze();

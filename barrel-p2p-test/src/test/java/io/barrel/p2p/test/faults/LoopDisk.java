@@ -45,7 +45,7 @@ final class LoopDisk implements AutoCloseable {
                     ballast.write(new byte[block]);
                 }
             } catch (IOException e) {
-                // There is no room for another block.
+                // There is no capacity for another block.
             }
         }
     }

@@ -3,7 +3,7 @@ package io.barrel.p2p.test.faults;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * An event as a node told it.
+ * An event as a node's process printed it.
  *
  * @param epochMillis when, by the machine's clock
  * @param type such as {@code up} or {@code down}; see {@link NodeMain}

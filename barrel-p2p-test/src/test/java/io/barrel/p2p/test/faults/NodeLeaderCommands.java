@@ -22,7 +22,7 @@ final class NodeLeaderCommands {
 
     private static final String ELECTION = "faults";
 
-    /** A process that stood still for so long may have been replaced. */
+    /** A process that was paused for so long may have been replaced. */
     private static final long PAUSE_NANOS = 2_500_000_000L;
 
     private final BarrelP2p node;

@@ -169,7 +169,7 @@ final class NodeProcess implements AutoCloseable {
         awaitEnd();
     }
 
-    /** What {@code kill -STOP} does: the process stands still and does not know it. */
+    /** What {@code kill -STOP} does: the process is paused and does not know it. */
     void freeze() {
         Command.signal("STOP", process.pid());
         frozen = true;

@@ -61,7 +61,7 @@ final class NodeServiceCommands {
     private final CountDownLatch stuck = new CountDownLatch(1);
     private final MessageHandler who;
 
-    /** Handles the addresses and hears of services from now on. */
+    /** Handles the addresses and learns of services from now on. */
     NodeServiceCommands(BarrelP2p node, NodeId self) {
         this.node = node;
         this.who = MessageHandler.replying(message -> bytes(self.value()));

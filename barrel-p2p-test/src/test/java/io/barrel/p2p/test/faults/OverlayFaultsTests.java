@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The judgement that the scenarios rest on must be able to condemn. */
+/** The overlay check on which the scenarios rest must detect faults. */
 class OverlayFaultsTests {
 
     private static final NodeId N1 = NodeId.of("n1@faults");

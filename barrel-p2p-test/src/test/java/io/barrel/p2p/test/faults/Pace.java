@@ -5,7 +5,7 @@ import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.transport.LinkConfig;
 import java.time.Duration;
 
-/** How fast the nodes of a cluster are told to be. */
+/** The timing settings of the nodes of a cluster. */
 enum Pace {
     /** The defaults. */
     DEFAULT,

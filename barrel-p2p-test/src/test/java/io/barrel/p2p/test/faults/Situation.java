@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Hosts as people have them. Nodes on them have a port and a contact, and everything else by default. */
+/** Common network setups of hosts. Nodes on them have a port and a contact, and defaults otherwise. */
 enum Situation {
     DOCKER(
             "a public address beside the bridge of Docker, which has the same address on every host",

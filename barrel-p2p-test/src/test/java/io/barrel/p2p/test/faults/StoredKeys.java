@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The keys that nodes have told to be stored ({@link NodeMapCommands}). */
+/** The keys that nodes have reported as stored ({@link NodeMapCommands}). */
 final class StoredKeys {
 
     private final Map<String, Integer> last = new TreeMap<>();

@@ -108,7 +108,7 @@ class UdpFaultProxyTests {
     void reorderedDatagramsChangePlacesWithTheirSuccessors() {
         proxy.faults(Direction.TO_TARGET, UdpFaults.NONE.withReorder(1));
 
-        // A datagram waits 20 ms for its successor: this thread may stand still for longer between the two.
+        // A datagram waits 20 ms for its successor: this thread may pause for longer between the two.
         await().untilAsserted(() -> {
             long before = proxy.counts(Direction.TO_TARGET).reordered();
             sendToTarget(0, 4);

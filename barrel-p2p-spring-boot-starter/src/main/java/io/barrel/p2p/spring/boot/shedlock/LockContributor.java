@@ -5,7 +5,6 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.lock.Lease.Result;
 import io.barrel.p2p.lock.LockStatus;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
@@ -43,7 +42,7 @@ final class LockContributor implements EndpointContributor {
     }
 
     private LocksDescriptor held() {
-        List<LockStatus> held = await(InternalApi.locks(node).held());
+        List<LockStatus> held = await(node.locks().held());
         return new LocksDescriptor(
                 held.stream()
                         .limit(MOST_SHOWN)
@@ -53,7 +52,7 @@ final class LockContributor implements EndpointContributor {
     }
 
     private void free(String name) {
-        Result result = whileRunning(node, () -> await(InternalApi.locks(node).free(name)));
+        Result result = whileRunning(node, () -> await(node.locks().free(name)));
         String shown = P2pOperationException.shown(name);
         if (result == Result.REFUSED) {
             throw absent(node, "unknown_lock", "No lock '" + shown + "' is held, or a node of e3651f1 has it.");

@@ -1,7 +1,6 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.lock.Lease;
 import io.barrel.p2p.lock.Lease.Result;
 import io.barrel.p2p.lock.Locks;
@@ -91,7 +90,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
     }
 
     private void awaitStart(String name, CallStack caller) throws InterruptedException, ExecutionException {
-        CompletableFuture<Void> started = InternalApi.locks(node).whenStarted().toCompletableFuture();
+        CompletableFuture<Void> started = node.locks().whenStarted().toCompletableFuture();
         if (started.isDone()) {
             return;
         }
@@ -122,8 +121,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
                 return null;
             }
             used = true;
-            Lease lease =
-                    InternalApi.locks(node).acquire(of.getName(), of.getLockAtMostFor(), of.getLockAtLeastFor(), task);
+            Lease lease = node.locks().acquire(of.getName(), of.getLockAtMostFor(), of.getLockAtLeastFor(), task);
             leases.add(lease);
             lease.ended().thenRun(() -> leases.remove(lease));
             return lease;
@@ -204,7 +202,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
     public void close() {
         shut();
         if (used) {
-            InternalApi.locks(node).retire();
+            node.locks().retire();
         }
     }
 }

@@ -9,7 +9,6 @@ import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.actuate.HealthProperties.Isolated;
-import io.barrel.p2p.store.StoreContent;
 import io.barrel.p2p.store.StoreStatus;
 import io.barrel.p2p.store.SyncState;
 import java.nio.file.Path;
@@ -77,7 +76,7 @@ class P2pHealthIndicatorTests {
         assertThat(indicator.health().getStatus().getCode()).isEqualTo("UNKNOWN");
 
         StoreStatus damaged = new StoreStatus();
-        damaged.opened(new StoreContent(Map.of(), Path.of("damaged-1")), 0, 0);
+        damaged.loaded(Path.of("damaged-1"), 0, 0);
         when(mock.node.store()).thenReturn(damaged);
         mock.sync.state = SyncState.WAITING;
         mock.catchingUp = true;
@@ -129,7 +128,7 @@ class P2pHealthIndicatorTests {
     @CsvSource({"JOINING, DOWN", "JOINED, UP", "ALONE, UP"})
     void nodeWhoseFileWasDamagedIsDownUntilItHasTheRestFromOthers(NodeState state, String status) {
         StoreStatus store = new StoreStatus();
-        store.opened(new StoreContent(Map.of(), Path.of("damaged-1")), 0, 0);
+        store.loaded(Path.of("damaged-1"), 0, 0);
         MockNode mock = MockNode.in(state);
         when(mock.node.store()).thenReturn(store);
 

@@ -8,7 +8,6 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.lock.Lease;
 import io.barrel.p2p.lock.LockStatus;
@@ -88,7 +87,7 @@ class LockFailoverTests {
                 cluster.nodes.latency(ofMillis(5), ofMillis(5));
                 TestNode leader = cluster.decider(0);
                 cluster.assertFree(cluster.node(1));
-                Lease first = InternalApi.locks(cluster.node(1).p2p()).acquire(JOB, LONG, ZERO, null);
+                Lease first = cluster.node(1).p2p().locks().acquire(JOB, LONG, ZERO, null);
                 cluster.advance(ofMillis(millis));
 
                 if (crash) {
@@ -96,7 +95,7 @@ class LockFailoverTests {
                 } else {
                     cluster.nodes.stop(leader);
                 }
-                Lease second = InternalApi.locks(cluster.node(2).p2p()).acquire(JOB, LONG, ZERO, null);
+                Lease second = cluster.node(2).p2p().locks().acquire(JOB, LONG, ZERO, null);
 
                 assertThat(List.of(first.granted().join(), second.granted().join()))
                         .containsExactlyInAnyOrder(Lease.Result.DONE, Lease.Result.REFUSED);
@@ -110,7 +109,7 @@ class LockFailoverTests {
             cluster.take(cluster.node(0), DAY, DAY);
             cluster.nodes.crash(cluster.node(0));
             cluster.advance(ofSeconds(1));
-            Locks locks = InternalApi.locks(cluster.node(1).p2p());
+            Locks locks = cluster.node(1).p2p().locks();
             assertThat(locks.held().join())
                     .map(LockStatus::holder)
                     .containsExactly(cluster.node(0).name());
@@ -154,7 +153,7 @@ class LockFailoverTests {
             cluster.assertFree(cluster.node(2));
             SimpleLock lock = cluster.take(cluster.node(1), ofSeconds(2), ZERO);
             cluster.nodes.crash(leader);
-            Lease rival = InternalApi.locks(cluster.node(2).p2p()).acquire(JOB, LONG, ZERO, null);
+            Lease rival = cluster.node(2).p2p().locks().acquire(JOB, LONG, ZERO, null);
 
             assertThat(lock.extend(LONG, ZERO)).isPresent();
 

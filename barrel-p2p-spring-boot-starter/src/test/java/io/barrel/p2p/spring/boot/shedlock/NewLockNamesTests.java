@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.shedlock;
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.lock.Lease;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.test.TestCluster;
@@ -71,7 +70,7 @@ class NewLockNamesTests {
 
     private static void assertOneGetsIt(LockCluster cluster, List<TestNode> three, String name) {
         List<Lease> leases = three.stream()
-                .map(node -> InternalApi.locks(node.p2p()).acquire(name, LONG, Duration.ZERO, null))
+                .map(node -> node.p2p().locks().acquire(name, LONG, Duration.ZERO, null))
                 .toList();
         cluster.nodes.advanceUntil(
                 () -> leases.stream().allMatch(lease -> lease.granted().isDone()), Duration.ofMinutes(1));

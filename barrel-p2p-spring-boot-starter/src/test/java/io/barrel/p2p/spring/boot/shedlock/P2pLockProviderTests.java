@@ -15,7 +15,6 @@ import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
-import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.lock.Lease;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.test.TestNode;
@@ -203,7 +202,7 @@ class P2pLockProviderTests {
         cluster.nodes.remove(b);
         cluster.nodes.remove(c);
         List<Lease> taken = IntStream.range(0, 1_000)
-                .mapToObj(i -> InternalApi.locks(a.p2p()).acquire("lock-" + i, LONG, ZERO, null))
+                .mapToObj(i -> a.p2p().locks().acquire("lock-" + i, LONG, ZERO, null))
                 .toList();
         assertThat(taken).allMatch(lease -> lease.granted().join() == Lease.Result.DONE);
 
@@ -218,7 +217,7 @@ class P2pLockProviderTests {
     void requestThatIsTakenBackLeavesNoLockBehind() {
         cluster.decider(0);
         cluster.assertFree(b);
-        Lease lease = InternalApi.locks(b.p2p()).acquire(JOB, LONG, LONG, null);
+        Lease lease = b.p2p().locks().acquire(JOB, LONG, LONG, null);
 
         lease.takeBack();
 

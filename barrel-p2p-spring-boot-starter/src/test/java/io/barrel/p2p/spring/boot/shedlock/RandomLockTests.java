@@ -3,7 +3,6 @@ package io.barrel.p2p.spring.boot.shedlock;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.InternalApi;
 import io.barrel.p2p.lock.Lease;
 import io.barrel.p2p.lock.Lease.Result;
 import io.barrel.p2p.test.TestCluster;
@@ -56,7 +55,7 @@ class RandomLockTests {
             this.askedAt = now;
             this.atLeast = random.nextInt(3) * 400L;
             this.work = random.nextInt(600);
-            this.lease = InternalApi.locks(node.p2p()).acquire("job", ofMillis(AT_MOST), ofMillis(atLeast), null);
+            this.lease = node.p2p().locks().acquire("job", ofMillis(AT_MOST), ofMillis(atLeast), null);
         }
 
         boolean isOver() {
