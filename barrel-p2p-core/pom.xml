@@ -19,7 +19,7 @@
         <core.jvm/>
         <!-- Many tests wait for sockets and timers. -->
         <tests.forks>3</tests.forks>
-        <protobuf.package>io.barrel.p2p.shaded.protobuf</protobuf.package>
+        <protobuf.package>io.barrel.p2p.internal.shaded.protobuf</protobuf.package>
         <protobuf.relocated>${project.build.directory}/protobuf-java-${protobuf.version}-relocated.jar</protobuf.relocated>
     </properties>
 

@@ -3,7 +3,7 @@
 <project default="copy">
 
     <property name="core" location="../barrel-p2p-core/src"/>
-    <property name="transport" value="io/barrel/p2p/transport/quic"/>
+    <property name="transport" value="io/barrel/p2p/internal/io/quic"/>
 
     <macrodef name="copy-package">
         <attribute name="from"/>
@@ -20,9 +20,7 @@
                 <filterchain>
                     <replacestring from="io.netty.incubator.codec.quic" to="io.netty.handler.codec.quic"/>
                     <replacestring from="netty-incubator-codec-" to="netty-codec-"/>
-                    <replaceregex pattern="^(package|import static) io\.barrel\.p2p\.transport\.quic" replace="\0.netty"/>
-                    <!-- The loggers keep their names. -->
-                    <replaceregex pattern="getLogger\((\w+)\.class\)" replace="getLogger(&quot;io.barrel.p2p.transport.quic.\1&quot;)"/>
+                    <replaceregex pattern="^(package|import static) io\.barrel\.p2p\.internal\.io\.quic" replace="\0.netty"/>
                 </filterchain>
             </copy>
         </sequential>
@@ -33,7 +31,7 @@
         <copy-package from="${core}/test/java" to="${copy.test}"/>
         <!-- What those tests use of other packages. -->
         <copy todir="${copy.test}" granularity="0">
-            <fileset dir="${core}/test/java" includes="**/Patience.java **/LocalNode.java **/fuzz/Hostile.java **/ManualLoop.java **/SelfSigned.java"/>
+            <fileset dir="${core}/test/java" includes="**/Patience.java **/LocalNode.java **/fuzz/DecoderContract.java **/ManualLoop.java **/SelfSigned.java"/>
         </copy>
         <copy todir="${copy.resources}">
             <fileset dir="${core}/test/resources" includes="* META-INF/**"/>

@@ -2,19 +2,22 @@ package io.barrel.p2p;
 
 import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.cache.Evictions;
-import io.barrel.p2p.engine.NodeEngine;
 import io.barrel.p2p.engine.NodeInfo;
-import io.barrel.p2p.engine.NodeRuntime;
-import io.barrel.p2p.engine.SharedState;
-import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.error.LinkageProblem;
+import io.barrel.p2p.internal.client.lock.Locks;
+import io.barrel.p2p.internal.runtime.Capabilities;
+import io.barrel.p2p.internal.runtime.NodeLifecycle;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.NodeEngine;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.internal.runtime.engine.SharedState;
 import io.barrel.p2p.leader.LeaderElection;
-import io.barrel.p2p.lock.Locks;
-import io.barrel.p2p.machine.InternalApi;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.membership.Views;
@@ -188,7 +191,11 @@ public final class BarrelP2p implements AutoCloseable {
         return capabilities.leaders;
     }
 
-    /** The locks behind the starter's ShedLock provider. The same object over restarts. */
+    /**
+     * The locks behind the starter's ShedLock provider. The same object over restarts.
+     *
+     * @hidden
+     */
     @InternalApi
     public Locks locks() {
         return capabilities.locks;
@@ -270,7 +277,7 @@ public final class BarrelP2p implements AutoCloseable {
      *     io.barrel.p2p.wire.MalformedInputException} if the reply cannot be read
      */
     public CompletionStage<List<Neighbour>> neighbours(NodeId member, Duration timeout) {
-        return capabilities.neighbours.ask(member, timeout);
+        return capabilities.neighbours.request(member, timeout);
     }
 
     /** As {@link Membership#leave}. */

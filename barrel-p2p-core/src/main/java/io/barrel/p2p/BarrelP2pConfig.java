@@ -4,6 +4,8 @@ import io.barrel.p2p.discovery.DiscoveryBackend;
 import io.barrel.p2p.engine.ChannelGcConfig;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.internal.base.framing.Limits;
+import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.relay.RelayConfig;
@@ -13,10 +15,8 @@ import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.security.AdmissionPolicy;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.TlsConfig;
-import io.barrel.p2p.text.WrittenText;
 import io.barrel.p2p.transport.DatagramRelay;
 import io.barrel.p2p.transport.LinkConfig;
-import io.barrel.p2p.wire.Limits;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -98,7 +98,7 @@ public record BarrelP2pConfig(
      */
     public BarrelP2pConfig {
         contactNodes = contactNodes.stream()
-                .map(WrittenText::value)
+                .map(UserText::value)
                 .filter(contact -> !contact.isEmpty())
                 .toList();
         discovery = List.copyOf(discovery);
@@ -120,8 +120,8 @@ public record BarrelP2pConfig(
         if (retryAbove < 0) {
             throw new InvalidConfigurationException("transport.retry-above", retryAbove, "must not be negative");
         }
-        Advertisement.checkAddress(advertiseHost, advertisePort);
-        Advertisement.checkMetadata(metadata);
+        AdvertisementValidator.checkAddress(advertiseHost, advertisePort);
+        AdvertisementValidator.checkMetadata(metadata);
     }
 
     /** A configuration without options of further parts. */

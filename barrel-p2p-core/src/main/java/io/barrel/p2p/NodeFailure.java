@@ -1,7 +1,8 @@
 package io.barrel.p2p;
 
-import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.error.LinkageProblem;
 import java.time.Instant;
 
 /** An unexpected error in the node's own work, because of which the node has stopped or is stopping. Immutable. */
@@ -11,7 +12,13 @@ public final class NodeFailure {
     private final Instant time;
     private final boolean permanent;
 
-    NodeFailure(Throwable cause, Instant time, boolean permanent) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public NodeFailure(Throwable cause, Instant time, boolean permanent) {
         this.cause = cause;
         this.time = time;
         this.permanent = permanent;

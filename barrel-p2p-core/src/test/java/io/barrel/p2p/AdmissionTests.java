@@ -147,7 +147,7 @@ class AdmissionTests extends LocalNodesTest {
     }
 
     @Test
-    void refusedPeerIsLeftInPeaceThoughOthersKeepTellingOfIt() {
+    void refusedPeerIsNotRedialledThoughOthersKeepGossipingIt() {
         LocalNode c = start("c", builder -> builder);
         LocalNode a = start("a", policies(nobodyNamedB).andThen(to(c))::apply);
         awaitPeers(a, c);

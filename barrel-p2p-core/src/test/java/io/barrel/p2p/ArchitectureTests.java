@@ -129,7 +129,7 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule generatedClassesStayBehindCodecs = classes()
             .that()
-            .resideInAPackage("io.barrel.p2p.wire.proto..")
+            .resideInAPackage("io.barrel.p2p.internal.base.proto..")
             .should()
             .onlyBeAccessed()
             .byClassesThat()

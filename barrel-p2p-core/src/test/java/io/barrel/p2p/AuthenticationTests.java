@@ -77,7 +77,7 @@ class AuthenticationTests extends LocalNodesTest {
     }
 
     @Test
-    void peerWhoseFirstCookieIsRefusedGetsInWithTheNextAndNobodyIsTold() {
+    void peerWhoseFirstCookieIsRefusedGetsInWithTheNextAndNothingIsReported() {
         LocalNode a = start("a", auth(TrustMode.TOFU, SECRET));
 
         LocalNode b = start("b", changing(SECRET, Cookie.of("former")).andThen(to(a))::apply);
@@ -90,7 +90,7 @@ class AuthenticationTests extends LocalNodesTest {
     }
 
     @Test
-    void peerWithNoneOfTheCookiesIsRefusedAndTold() {
+    void peerWithNoneOfTheCookiesIsRefusedAndReported() {
         LocalNode a = start("a", auth(TrustMode.TOFU, SECRET));
 
         LocalNode stranger =

@@ -2,7 +2,8 @@ package io.barrel.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.engine.NodeRuntime;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
-import io.barrel.p2p.discovery.LogCapture;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.GossipException;
+import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.roster.MemberStatus;
 import java.nio.ByteBuffer;
 import java.time.Duration;

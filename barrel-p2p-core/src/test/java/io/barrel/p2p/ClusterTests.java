@@ -174,7 +174,7 @@ class ClusterTests extends LocalNodesTest {
                     .succeedsWithin(Duration.ofSeconds(30));
             assertThat(hub.views().active()).hasSizeLessThanOrEqualTo(LocalNode.QUICK.activeSize());
         }
-        await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> Overlays.assertSound(nodes));
+        await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> ViewAssertions.assertSound(nodes));
     }
 
     @Test
@@ -189,7 +189,7 @@ class ClusterTests extends LocalNodesTest {
     }
 
     @Test
-    void joinThatIsUnderWayWhenTheNodeStopsFails() {
+    void joinThatIsInFlightWhenTheNodeStopsFails() {
         LocalNode a = start("a");
         var join = a.p2p.membership().join("127.0.0.1:9").toCompletableFuture();
 
@@ -207,7 +207,7 @@ class ClusterTests extends LocalNodesTest {
     }
 
     @Test
-    void joinsUnderWayAreBounded() {
+    void joinsInFlightAreBounded() {
         LocalNode a = start("a");
         List<CompletableFuture<?>> joins = new ArrayList<>();
         for (int i = 0; i < 65; i++) {

@@ -42,7 +42,7 @@ class EvictionsTests extends LocalNodesTest {
     }
 
     @Test
-    void cachesOfTheOtherNodesAreTold() {
+    void cachesOfTheOtherNodesAreNotified() {
         start(3, UnaryOperator.identity());
         List<Cache> caches = List.of(cache(0), cache(1), cache(2));
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -75,7 +75,7 @@ class EvictionsTests extends LocalNodesTest {
 
     /** The web server may still work off requests then. */
     @Test
-    void othersHearWhatANodeEvictsAfterItHasLeft() {
+    void othersReceiveWhatANodeEvictsAfterItHasLeft() {
         start(3, UnaryOperator.identity());
         List<Cache> staying = List.of(cache(1), cache(2));
         assertThat(nodes.get(0).p2p.leave()).succeedsWithin(PATIENCE);
@@ -88,7 +88,7 @@ class EvictionsTests extends LocalNodesTest {
     }
 
     @Test
-    void whatIsEvictedWhileTheNodeDoesNotRunOthersHearWhenItStarts() {
+    void evictionsOfAStoppedNodeAreSentWhenItStarts() {
         LocalNode first = start("first");
         Cache cache = cache(0);
         LocalNode later = node("later", to(first));

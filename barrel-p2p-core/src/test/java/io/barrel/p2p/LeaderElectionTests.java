@@ -81,7 +81,7 @@ class LeaderElectionTests extends LocalNodesTest {
     }
 
     @Test
-    void whoStopsIsFollowedByAnotherWithAGreaterFence() throws Exception {
+    void stoppedLeaderIsSucceededWithAGreaterFence() throws Exception {
         start(3, UnaryOperator.identity());
         campaign();
         int first = awaitLeader();
@@ -98,7 +98,7 @@ class LeaderElectionTests extends LocalNodesTest {
     }
 
     @Test
-    void listenerIsToldHowThingsAreAndWhatBecomesOfThem() {
+    void listenerGetsTheCurrentStateAndItsChanges() {
         LocalNode node = start("n0");
         Candidacy candidacy = node.p2p.leaders().campaign(ROLLUP);
         List<Optional<Leadership>> told = new CopyOnWriteArrayList<>();
@@ -113,7 +113,7 @@ class LeaderElectionTests extends LocalNodesTest {
     }
 
     @Test
-    void whoeverOperatesANodeHasItLetAnotherLead() {
+    void operatorCanMakeALeaderStepDown() {
         start(2, UnaryOperator.identity());
         campaign();
         int first = awaitLeader();
@@ -126,7 +126,7 @@ class LeaderElectionTests extends LocalNodesTest {
     }
 
     @Test
-    void metersTellWhoLeads() {
+    void metersShowTheLeader() {
         LocalNode node = start("n0");
         MeterRegistry registry = new SimpleMeterRegistry();
         node.p2p.metrics().bindTo(registry);
@@ -147,7 +147,7 @@ class LeaderElectionTests extends LocalNodesTest {
     }
 
     @Test
-    void whoCannotDoTheWorkDoesNotLead() {
+    void unfitCandidateDoesNotLead() {
         start(2, UnaryOperator.identity());
         AtomicBoolean fit = new AtomicBoolean(true);
         nodes.get(0)

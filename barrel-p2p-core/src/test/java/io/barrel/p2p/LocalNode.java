@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class LocalNode implements AutoCloseable {
 
     /** The defaults with periods short enough for a test. */
-    static final HyParViewConfig QUICK = new HyParViewConfig(
+    public static final HyParViewConfig QUICK = new HyParViewConfig(
             5,
             30,
             6,
@@ -34,7 +34,7 @@ public final class LocalNode implements AutoCloseable {
             Optimize.NONE);
 
     /** No neighbour is taken for lost because a thread of it stands still for a while. */
-    static final LinkConfig PATIENT =
+    public static final LinkConfig PATIENT =
             LinkConfig.builder().idleTimeout(Duration.ofSeconds(5)).build();
 
     /** {@link #QUICK} with an active view of that size. */

@@ -13,15 +13,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A test with nodes on loopback, which stop after it. */
-abstract class LocalNodesTest {
+public abstract class LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     @TempDir
-    Path base;
+    public Path base;
 
     /** In the order in which they were made. */
-    final List<LocalNode> nodes = new ArrayList<>();
+    public final List<LocalNode> nodes = new ArrayList<>();
 
     @AfterEach
     void stopNodes() {
@@ -34,11 +34,11 @@ abstract class LocalNodesTest {
         return node;
     }
 
-    final LocalNode start(String name, UnaryOperator<BarrelP2pConfig.Builder> adjust) {
+    public final LocalNode start(String name, UnaryOperator<BarrelP2pConfig.Builder> adjust) {
         return node(name, adjust).start();
     }
 
-    final LocalNode start(String name) {
+    public final LocalNode start(String name) {
         return start(name, UnaryOperator.identity());
     }
 
@@ -52,7 +52,7 @@ abstract class LocalNodesTest {
     }
 
     /** Has a node join through {@code contact}, which runs. */
-    static UnaryOperator<BarrelP2pConfig.Builder> to(LocalNode contact) {
+    public static UnaryOperator<BarrelP2pConfig.Builder> to(LocalNode contact) {
         String address = contact.contact();
         return builder -> builder.contactNodes(List.of(address));
     }

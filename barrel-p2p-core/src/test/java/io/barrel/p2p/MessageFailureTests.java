@@ -3,13 +3,13 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.internal.client.ErrorPayloadException;
 import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.RemoteErrorException;
-import io.barrel.p2p.messaging.ToldException;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class MessageFailureTests extends MessagesTest {
 
     @Test
-    void failuresTellWhatHappenedAndWhatToDo() {
+    void failuresStateCauseAndRemedy() {
         two();
         handling().handle("broken", message -> {
             throw new IllegalStateException("no price");
@@ -74,10 +74,10 @@ class MessageFailureTests extends MessagesTest {
     }
 
     @Test
-    void callerIsToldWhatElseTheHandlerTellsOfItsFailure() {
+    void callerGetsTheErrorPayloadOfTheHandler() {
         two();
         handling().handle("told", message -> {
-            throw new ToldException(new IllegalStateException("no price"), message.payload());
+            throw new ErrorPayloadException(new IllegalStateException("no price"), message.payload());
         });
 
         assertThat(failure(request("told", "why"))).isInstanceOfSatisfying(RemoteErrorException.class, failure -> {
@@ -85,7 +85,7 @@ class MessageFailureTests extends MessagesTest {
             assertThat(failure).hasMessageContaining("IllegalStateException: no price");
             assertThat(text(failure.payload())).isEqualTo("why");
         });
-        assertThat(failure(request("told", "x".repeat(ToldException.MAX_PAYLOAD + 1))))
+        assertThat(failure(request("told", "x".repeat(ErrorPayloadException.MAX_PAYLOAD + 1))))
                 .isInstanceOfSatisfying(
                         RemoteErrorException.class,
                         failure -> assertThat(failure.payload().hasRemaining()).isFalse());
@@ -160,7 +160,7 @@ class MessageFailureTests extends MessagesTest {
     }
 
     @Test
-    void nodeThatStoppedIsUnreachableAndItsReturnHeardOf() {
+    void stoppedNodeIsUnreachableAndItsReturnIsNoticed() {
         two();
         handling().handle("echo", MessageHandler.replying(message -> message.payload()));
         get(request("echo", "x"));
@@ -176,7 +176,7 @@ class MessageFailureTests extends MessagesTest {
     }
 
     @Test
-    void stopFailsWhatIsUnderWay() {
+    void stopFailsWhatIsInFlight() {
         two();
         handling().handle("slow", blocking());
         List<CompletionStage<ByteBuffer>> requests =

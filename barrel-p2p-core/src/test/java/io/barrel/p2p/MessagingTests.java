@@ -191,7 +191,7 @@ class MessagingTests extends MessagesTest {
     }
 
     @Test
-    void whatHangsOnAFutureDoesNotRunOnTheLoop() {
+    void dependentStagesDoNotRunOnTheLoop() {
         two();
         handling().handle("echo", MessageHandler.replying(message -> message.payload()));
         List<String> threads = new CopyOnWriteArrayList<>();

@@ -36,10 +36,10 @@ class MissingClassTests extends LocalNodesTest {
     @ValueSource(
             strings = {
                 "org.bouncycastle.crypto.signers.Ed25519Signer",
-                "io.barrel.p2p.transport.quic.FrameReader",
-                "io.barrel.p2p.transport.quic.StreamPreamble",
-                "io.barrel.p2p.transport.quic.Authentication",
-                "io.barrel.p2p.node.NodeFrames"
+                "io.barrel.p2p.internal.io.quic.FrameReader",
+                "io.barrel.p2p.internal.io.quic.StreamPreamble",
+                "io.barrel.p2p.internal.io.quic.Authentication",
+                "io.barrel.p2p.internal.node.NodeFrames"
             })
     void classThatOnlyALinkNeedsStopsTheNode(String hidden) throws Exception {
         LocalNode other = start("other");
@@ -104,7 +104,7 @@ class MissingClassTests extends LocalNodesTest {
             if (name.equals(hidden)) {
                 throw new ClassNotFoundException(name);
             }
-            if (!name.startsWith("io.barrel.") || name.startsWith("io.barrel.p2p.shaded.")) {
+            if (!name.startsWith("io.barrel.") || name.startsWith("io.barrel.p2p.internal.shaded.")) {
                 return super.loadClass(name, resolve);
             }
             synchronized (getClassLoadingLock(name)) {

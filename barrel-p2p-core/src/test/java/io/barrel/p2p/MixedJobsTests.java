@@ -3,7 +3,7 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.discovery.LogCapture;
+import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.schedule.JobOperationException;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobStatus;

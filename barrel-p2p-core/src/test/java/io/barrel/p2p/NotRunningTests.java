@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.gossip.GossipException;
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.roster.MemberStatus;
@@ -169,15 +169,15 @@ class NotRunningTests extends LocalNodesTest {
     @Test
     void linesAreBounded() {
         BarrelP2p node = node("a", UnaryOperator.identity()).p2p;
-        for (int i = 0; i < 2 * NotRunning.MOST_LINES; i++) {
+        for (int i = 0; i < 2 * NotRunning.MAX_LOGGED_LINES; i++) {
             node.gossip().publish("topic-" + i, nothing());
         }
 
-        assertThat(lines()).hasSize(NotRunning.MOST_LINES);
+        assertThat(lines()).hasSize(NotRunning.MAX_LOGGED_LINES);
     }
 
     @Test
-    void lookingForMembersOrServicesBeforeTheStartFindsNothingAndTheLogSaysWhy() {
+    void lookupBeforeTheStartFindsNothingAndLogsWhy() {
         LocalNode node = node("a", UnaryOperator.identity());
 
         assertThat(node.p2p.roster().members()).isEmpty();
@@ -192,7 +192,7 @@ class NotRunningTests extends LocalNodesTest {
     }
 
     @Test
-    void lookingAfterTheStopIsNoNews() {
+    void lookupAfterTheStopIsNotLogged() {
         LocalNode node = start("a");
         node.close();
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.KeyHash;
-import io.barrel.p2p.discovery.LogCapture;
+import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
@@ -27,7 +27,7 @@ class OutOfMemoryTests extends LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private final LyingRuntime runtime = new LyingRuntime();
+    private final ByzantineRuntime runtime = new ByzantineRuntime();
 
     @ParameterizedTest
     @ValueSource(strings = {"loop", "handlers", "events"})

@@ -50,7 +50,7 @@ class PathsTests extends LocalNodesTest {
     }
 
     @Test
-    void pathToOneNodeIsTold() {
+    void pathToOneNodeIsReported() {
         start(2, UnaryOperator.identity());
         LocalNode node = nodes.get(0);
         LocalNode other = nodes.get(1);

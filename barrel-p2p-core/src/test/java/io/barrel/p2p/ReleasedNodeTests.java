@@ -3,17 +3,17 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.engine.Version;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.client.ErrorPayloadException;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
+import io.barrel.p2p.internal.runtime.engine.Version;
 import io.barrel.p2p.messaging.MessageHandler;
-import io.barrel.p2p.messaging.ToldException;
 import io.barrel.p2p.path.MigrationException;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
-import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.stream.StreamException;
@@ -274,7 +274,7 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .messaging()
                 .handle("through", message -> node.p2p.messaging().request(OLD, "echo", message.payload(), PATIENCE));
         node.p2p.messaging().handle("told", message -> {
-            throw new ToldException(new IllegalStateException("sold out"), message.payload());
+            throw new ErrorPayloadException(new IllegalStateException("sold out"), message.payload());
         });
         node.p2p.services().register("service of " + node.name, Map.of(), echo);
         return node.start();

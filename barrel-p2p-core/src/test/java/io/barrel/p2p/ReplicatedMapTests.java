@@ -42,7 +42,7 @@ class ReplicatedMapTests extends LocalNodesTest {
         assertThat(change.toCompletableFuture()).succeedsWithin(PATIENCE);
     }
 
-    private final class Hearing implements MapListener<String, String> {
+    private final class RecordingListener implements MapListener<String, String> {
 
         @Override
         public void changed(String key, String value) {
@@ -56,7 +56,7 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void allNodesReadWhatOneWritesAndHearOfIt() {
+    void allNodesReadWhatOneWritesAndAreNotified() {
         start(3, UnaryOperator.identity());
         ReplicatedMap<String, String> here = flags(nodes.get(0));
         ReplicatedMap<String, String> there = flags(nodes.get(2));
@@ -64,7 +64,7 @@ class ReplicatedMapTests extends LocalNodesTest {
         done(here.put("dark", "off"));
         assertThat(here.get("beta")).contains("on");
         await().atMost(PATIENCE).until(() -> there.size() == 2);
-        Subscription listening = there.listen(new Hearing());
+        Subscription listening = there.listen(new RecordingListener());
         await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on", "dark", "off")));
         done(here.remove("dark"));
         await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on")));
@@ -91,7 +91,7 @@ class ReplicatedMapTests extends LocalNodesTest {
     @Test
     void listenerStaysOverARestart() {
         LocalNode node = start("n0");
-        flags(node).listen(new Hearing());
+        flags(node).listen(new RecordingListener());
         node.p2p.stop();
         assertThat(flags(node).put("a", "1").toCompletableFuture())
                 .failsWithin(PATIENCE)
@@ -103,9 +103,9 @@ class ReplicatedMapTests extends LocalNodesTest {
     }
 
     @Test
-    void listenerHearsWhatWasRemovedWhileTheNodeWasStopped() {
+    void listenerIsNotifiedOfRemovalsWhileTheNodeWasStopped() {
         LocalNode node = start("n0");
-        flags(node).listen(new Hearing());
+        flags(node).listen(new RecordingListener());
         done(flags(node).put("lasting", "1"));
         done(flags(node).putWhileHere("desk", "n0"));
         await().atMost(PATIENCE).until(() -> heard.equals(Map.of("lasting", "1", "desk", "n0")));
@@ -223,7 +223,7 @@ class ReplicatedMapTests extends LocalNodesTest {
     void listenerForOneKeyGetsOnlyThatKey() {
         ReplicatedMap<String, String> flags = flags(start("n0"));
         done(flags.putAll(Map.of("beta", "on", "dark", "on")));
-        flags.listen("beta", new Hearing());
+        flags.listen("beta", new RecordingListener());
         await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on")));
         done(flags.put("dark", "off"));
         done(flags.put("beta", "off"));
@@ -243,7 +243,7 @@ class ReplicatedMapTests extends LocalNodesTest {
                         ? InvocationHandler.invokeDefault(proxy, method, args)
                         : method.invoke(flags, args));
         done(earlier.putAll(Map.of("beta", "on", "dark", "on")));
-        earlier.listen("beta", new Hearing());
+        earlier.listen("beta", new RecordingListener());
         await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on")));
         done(flags.remove("beta"));
         await().atMost(PATIENCE).until(heard::isEmpty);

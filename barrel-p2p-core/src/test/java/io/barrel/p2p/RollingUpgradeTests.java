@@ -6,14 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.PeerDown;
+import io.barrel.p2p.internal.base.framing.Frame;
+import io.barrel.p2p.internal.base.framing.Protocols;
+import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.base.proto.MessagingProto;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.AuthFailure;
-import io.barrel.p2p.wire.Frame;
 import io.barrel.p2p.wire.NodeId;
-import io.barrel.p2p.wire.Protocols;
-import io.barrel.p2p.wire.Session;
-import io.barrel.p2p.wire.proto.MessagingProto;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -101,7 +101,7 @@ class RollingUpgradeTests {
     }
 
     private static List<Frame> framesOfLater() {
-        ByteBuffer message = ByteBuffer.wrap(NewerSession.FIELD_OF_LATER.toByteArray());
+        ByteBuffer message = ByteBuffer.wrap(NewerVersionAuthenticator.FIELD_OF_LATER.toByteArray());
         ByteBuffer behindLength = behindLength(message);
         ByteBuffer gossip = ByteBuffer.allocate(Long.BYTES + behindLength.remaining())
                 .putLong(0)
@@ -142,13 +142,13 @@ class RollingUpgradeTests {
         final Set<String> heard = ConcurrentHashMap.newKeySet();
         final List<AuthenticationFailed> failures = new CopyOnWriteArrayList<>();
         final List<PeerDown> losses = new CopyOnWriteArrayList<>();
-        private final LyingRuntime runtime;
+        private final ByzantineRuntime runtime;
 
         Node(String host, @Nullable Versions versions) {
             name = NodeId.of(host + "@test");
             runtime = versions == null
-                    ? new LyingRuntime()
-                    : new LyingRuntime(node -> new NewerSession(node, versions.min(), versions.max()));
+                    ? new ByzantineRuntime()
+                    : new ByzantineRuntime(node -> new NewerVersionAuthenticator(node, versions.min(), versions.max()));
             p2p = BarrelP2p.create(
                     BarrelP2pConfig.builder()
                             .nodeName(name)
@@ -191,7 +191,7 @@ class RollingUpgradeTests {
 
         void sayWhatOnlyLaterVersionsKnow() {
             List<Node> others = nodes.stream().filter(node -> node != this).toList();
-            FRAMES_OF_LATER.forEach(frame -> others.forEach(node -> runtime.say(node.name, frame)));
+            FRAMES_OF_LATER.forEach(frame -> others.forEach(node -> runtime.send(node.name, frame)));
         }
 
         @Override

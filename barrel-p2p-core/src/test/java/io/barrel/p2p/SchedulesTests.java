@@ -61,7 +61,7 @@ class SchedulesTests extends LocalNodesTest {
     }
 
     @Test
-    void jobThatFailsIsTriedAgainAndThenGivenUp() {
+    void jobThatFailsIsTriedAgainAndThenAbandoned() {
         LocalNode node = start("n0");
         List<JobFailed> events = new CopyOnWriteArrayList<>();
         node.p2p.subscribe(JobFailed.class, events::add);

@@ -116,7 +116,7 @@ class ServiceRegistryTests extends LocalNodesTest {
     }
 
     @Test
-    void ownServiceIsCalledFirstAndOthersInTurnOnRequest() {
+    void localServiceIsCalledFirstAndOthersRoundRobinOnRequest() {
         register(0);
         register(1);
         register(2);
@@ -135,7 +135,7 @@ class ServiceRegistryTests extends LocalNodesTest {
     }
 
     @Test
-    void serviceOfANodeThatLeavesIsDownAndOfferedAgainByItsNextLife() {
+    void serviceOfANodeThatLeavesIsDownAndOfferedAgainByItsNextIncarnation() {
         register(1);
         offeredBy(1);
         nodes.get(1).p2p.stop();

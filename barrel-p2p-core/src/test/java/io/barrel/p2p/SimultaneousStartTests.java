@@ -66,7 +66,7 @@ class SimultaneousStartTests extends LocalNodesTest {
             starter.join();
         }
 
-        await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> Overlays.assertSound(nodes));
+        await().atMost(60, TimeUnit.SECONDS).untilAsserted(() -> ViewAssertions.assertSound(nodes));
         assertThat(logged.list)
                 .filteredOn(event -> event.getLevel().isGreaterOrEqual(Level.WARN))
                 .extracting(ILoggingEvent::getFormattedMessage)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.claim.Fence;
-import io.barrel.p2p.discovery.LogCapture;
+import io.barrel.p2p.internal.io.discovery.LogCapture;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.map.MapFormat;

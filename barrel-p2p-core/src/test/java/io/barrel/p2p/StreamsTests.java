@@ -169,7 +169,7 @@ class StreamsTests extends LocalNodesTest {
                 .accept(
                         "flow",
                         StreamHandler.asynchronous(
-                                stream -> stream.received().subscribe(new Collecting(taken, ended))));
+                                stream -> stream.received().subscribe(new CollectingSubscriber(taken, ended))));
         PeerStream stream = open("flow");
 
         try (SubmissionPublisher<ByteBuffer> source = new SubmissionPublisher<>(Runnable::run, 4)) {
@@ -299,7 +299,7 @@ class StreamsTests extends LocalNodesTest {
     }
 
     @Test
-    void endOfTheOtherNodeTellsHowMuchItHasRead() throws IOException {
+    void stopOfTheOtherNodeReportsHowMuchItHasRead() throws IOException {
         startPair();
         CountDownLatch end = new CountDownLatch(1);
         b().p2p.streams().accept("lost", stream -> {

@@ -1,10 +1,11 @@
 package io.barrel.p2p;
 
-import io.barrel.p2p.engine.BoundTransport;
-import io.barrel.p2p.engine.NodeRuntime;
-import io.barrel.p2p.transport.Loop;
-import io.barrel.p2p.transport.Transport;
-import io.barrel.p2p.transport.TransportConfig;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.link.Transport;
+import io.barrel.p2p.internal.io.link.TransportConfig;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.BoundTransport;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
@@ -39,7 +40,7 @@ record TimeLapseRuntime(Clock clock, int speed) implements NodeRuntime {
         return new BoundTransport(
                 (Transport) Proxy.newProxyInstance(
                         Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, withFastLoop),
-                bound.door());
+                bound.opener());
     }
 
     @Override

@@ -98,7 +98,7 @@ class UnorderedHandlersTests extends LocalNodesTest {
 
     /** They wait for handlers that need a thread of the same node. */
     @Test
-    void handlersThatAskTheirOwnNodeGetFurtherThreads() {
+    void handlersThatCallTheLocalNodeGetExtraThreads() {
         start(
                 2,
                 builder -> builder.messaging(

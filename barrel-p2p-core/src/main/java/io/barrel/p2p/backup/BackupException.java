@@ -1,6 +1,7 @@
 package io.barrel.p2p.backup;
 
-import io.barrel.p2p.error.FileProblem;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.error.FileProblem;
 import java.io.IOException;
 import java.util.Locale;
 
@@ -11,13 +12,24 @@ public final class BackupException extends RuntimeException {
 
     private final Reason reason;
 
-    BackupException(Reason reason, String text) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public BackupException(Reason reason, String text) {
         super(text);
         this.reason = reason;
     }
 
-    /** A file cannot be read. */
-    BackupException(BackupFile file, IOException cause) {
+    /**
+     * A file cannot be read.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public BackupException(BackupFile file, IOException cause) {
         super(file.path() + " cannot be read: " + FileProblem.of(cause) + ".", cause);
         this.reason = Reason.UNREADABLE_FILE;
     }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.backup;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import java.nio.file.Path;
 import java.time.Instant;
 
@@ -10,7 +11,13 @@ public final class BackupFile {
     private final long bytes;
     private final Instant modified;
 
-    BackupFile(Path path, long bytes, Instant modified) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public BackupFile(Path path, long bytes, Instant modified) {
         this.path = path;
         this.bytes = bytes;
         this.modified = modified;

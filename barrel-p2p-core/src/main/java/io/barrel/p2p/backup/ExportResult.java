@@ -1,5 +1,6 @@
 package io.barrel.p2p.backup;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,13 @@ public final class ExportResult {
     private final long skipped;
     private final @Nullable BackupFile file;
 
-    ExportResult(long lines, long skipped, @Nullable BackupFile file) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public ExportResult(long lines, long skipped, @Nullable BackupFile file) {
         this.lines = lines;
         this.skipped = skipped;
         this.file = file;

@@ -1,5 +1,6 @@
 package io.barrel.p2p.backup;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import java.util.List;
 
 /** What became of the lines of an import. Each line that is not blank counts once. Immutable. */
@@ -15,7 +16,13 @@ public final class ImportResult {
     private final long refused;
     private final List<RefusedLine> refusals;
 
-    ImportResult(
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public ImportResult(
             long imported, long unchanged, long superseded, long expired, long refused, List<RefusedLine> refusals) {
         this.imported = imported;
         this.unchanged = unchanged;

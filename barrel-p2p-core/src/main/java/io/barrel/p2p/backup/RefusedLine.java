@@ -1,12 +1,20 @@
 package io.barrel.p2p.backup;
 
+import io.barrel.p2p.internal.base.InternalApi;
+
 /** A line that was not imported. Immutable. */
 public final class RefusedLine {
 
     private final long line;
     private final String reason;
 
-    RefusedLine(long line, String reason) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public RefusedLine(long line, String reason) {
         this.line = line;
         this.reason = reason;
     }

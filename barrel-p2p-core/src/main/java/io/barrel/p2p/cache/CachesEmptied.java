@@ -1,6 +1,7 @@
 package io.barrel.p2p.cache;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.InternalApi;
 
 /**
  * This node has emptied its caches, because it may have missed evictions of other nodes. Events may be dropped.
@@ -10,11 +11,21 @@ import io.barrel.p2p.event.NodeEvent;
  */
 public record CachesEmptied(String cause) implements NodeEvent {
 
-    /** This node and another one were cut off from each other. */
-    static final String APART = "apart";
+    /**
+     * This node and another one were cut off from each other.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final String APART = "apart";
 
-    /** This node stood still. */
-    static final String PAUSED = "paused";
+    /**
+     * This node stood still.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final String PAUSED = "paused";
 
     @Override
     public String word() {

@@ -2,6 +2,7 @@ package io.barrel.p2p.cache;
 
 import com.dynatrace.hash4j.hashing.HashValue128;
 import com.dynatrace.hash4j.hashing.Hashing;
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -28,8 +29,13 @@ public record KeyHash(long high, long low) {
         return new KeyHash(hash.getMostSignificantBits(), hash.getLeastSignificantBits());
     }
 
-    /** Reads what {@link #toString} wrote. */
-    static KeyHash parse(String text) {
+    /**
+     * Reads what {@link #toString} wrote.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static KeyHash parse(String text) {
         if (text.length() != 2 * DIGITS) {
             throw new MalformedInputException("the hash of a key has 32 digits, this one " + text.length());
         }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.claim;
 
-import io.barrel.p2p.error.Check;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.replica.PartConfig;
 import java.time.Duration;
 
@@ -49,7 +49,7 @@ public final class ClaimConfig implements PartConfig {
          * @throws io.barrel.p2p.error.InvalidConfigurationException naming the property, its value and the range
          */
         public ClaimConfig build() {
-            Check.range("claim.arrival-timeout", arrivalTimeout, Duration.ZERO, Duration.ofMinutes(10));
+            ConfigChecks.range("claim.arrival-timeout", arrivalTimeout, Duration.ZERO, Duration.ofMinutes(10));
             return new ClaimConfig(this);
         }
     }

@@ -1,7 +1,4 @@
-/**
- * Decides which node does what only one should do. Elections, shards and schedules are built on it (docs/protocol.md,
- * Claims).
- */
+/** Fencing tokens, and the configuration of the claims behind elections, shards and jobs. */
 @NullMarked
 package io.barrel.p2p.claim;
 

@@ -1,5 +1,7 @@
 package io.barrel.p2p.discovery;
 
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.io.discovery.ContactSpecParser;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
@@ -64,7 +66,7 @@ public sealed interface ContactSpec {
             if (name.length() > MAX_NAME
                     || !NAME.matcher(name).matches()
                     || DIGITS.matcher(name).matches()) {
-                throw new MalformedInputException("'" + ContactSpecParser.shown(name) + "' is not a DNS name");
+                throw new MalformedInputException("'" + ContactSpecParser.abbreviate(name) + "' is not a DNS name");
             }
             if (port < 0 || port > 65_535 || (port == 0 && !isService(name))) {
                 throw new MalformedInputException("not a UDP port (1 to 65535): " + port);
@@ -76,7 +78,13 @@ public sealed interface ContactSpec {
             return isService(name);
         }
 
-        static boolean isService(String name) {
+        /**
+         * Not API.
+         *
+         * @hidden
+         */
+        @InternalApi
+        public static boolean isService(String name) {
             return SERVICE.matcher(name).matches();
         }
 

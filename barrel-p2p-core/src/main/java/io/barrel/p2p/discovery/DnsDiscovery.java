@@ -1,6 +1,7 @@
 package io.barrel.p2p.discovery;
 
-import io.barrel.p2p.machine.InternalApi;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.io.discovery.ContactResolver;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -27,7 +28,13 @@ public final class DnsDiscovery extends GradualDiscovery {
         this(names, ContactResolver.ofThisHost());
     }
 
-    DnsDiscovery(List<ContactSpec.Dns> names, ContactResolver resolver) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public DnsDiscovery(List<ContactSpec.Dns> names, ContactResolver resolver) {
         this.names = List.copyOf(names);
         this.resolver = resolver;
     }
@@ -47,10 +54,20 @@ public final class DnsDiscovery extends GradualDiscovery {
         return resolver.resolve(names);
     }
 
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
     @Override
     @InternalApi
     public void report(Consumer<Contact> found) {}
 
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
     @Override
     @InternalApi
     public void resolve(Consumer<Contact> found) throws IOException {

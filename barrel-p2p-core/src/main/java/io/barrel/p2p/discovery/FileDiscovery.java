@@ -1,9 +1,13 @@
 package io.barrel.p2p.discovery;
 
-import io.barrel.p2p.discovery.EndpointDirectory.Entry;
-import io.barrel.p2p.error.FileProblem;
-import io.barrel.p2p.machine.InternalApi;
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.error.FileProblem;
+import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.io.discovery.BoundedFile;
+import io.barrel.p2p.internal.io.discovery.EndpointDirectory;
+import io.barrel.p2p.internal.io.discovery.EndpointDirectory.Entry;
+import io.barrel.p2p.internal.io.discovery.EndpointFile;
+import io.barrel.p2p.internal.io.discovery.StaleEndpoint;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -70,11 +74,23 @@ public final class FileDiscovery extends GradualDiscovery {
         return "file";
     }
 
-    Path directory() {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Path directory() {
         return directory.toAbsolutePath().normalize();
     }
 
-    boolean isWithin(Path parent) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean isWithin(Path parent) {
         return directory().startsWith(parent.toAbsolutePath().normalize());
     }
 
@@ -89,6 +105,11 @@ public final class FileDiscovery extends GradualDiscovery {
         return contacts;
     }
 
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
     @Override
     @InternalApi
     public void report(Consumer<Contact> found) throws IOException {
@@ -148,13 +169,18 @@ public final class FileDiscovery extends GradualDiscovery {
         Files.deleteIfExists(fileOf(node));
     }
 
-    /** Some files that were written at least a day before this node's own; none while this node has no file. */
-    List<Outdated> outdated() throws IOException {
-        List<Outdated> outdated = new ArrayList<>();
+    /**
+     * Some files that were written at least a day before this node's own; none while this node has no file.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public List<StaleEndpoint> outdated() throws IOException {
+        List<StaleEndpoint> outdated = new ArrayList<>();
         for (Entry file : self == null ? List.<Entry>of() : files.outdated(fileOf(self))) {
             try {
                 Peer peer = EndpointFile.parse(read(file.file()), nameOf(file));
-                outdated.add(new Outdated(new Contact(peer.node(), peer.address()), file.modified()));
+                outdated.add(new StaleEndpoint(new Contact(peer.node(), peer.address()), file.modified()));
             } catch (ClosedByInterruptException e) {
                 throw e;
             } catch (IOException | MalformedInputException e) {
@@ -164,8 +190,13 @@ public final class FileDiscovery extends GradualDiscovery {
         return outdated;
     }
 
-    /** Deletes a file of {@link #outdated}, unless it was written since. */
-    void remove(Outdated outdated) throws IOException {
+    /**
+     * Deletes a file of {@link #outdated}, unless it was written since.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public void remove(StaleEndpoint outdated) throws IOException {
         NodeId node = outdated.contact().node();
         if (node == null) {
             return;
@@ -206,12 +237,12 @@ public final class FileDiscovery extends GradualDiscovery {
     }
 
     private static void warn(Entry file, Exception problem) {
-        String reason = ShownText.of(
+        String reason = LogSafeText.of(
                 problem instanceof FileSystemException failure
                         ? FileProblem.reason(failure)
                         : String.valueOf(problem.getMessage()));
         // Anybody who can write to the directory chooses the name.
-        String path = ShownText.of(file.file().toString());
+        String path = LogSafeText.of(file.file().toString());
         LOG.atWarn()
                 .addKeyValue("filePath", path)
                 .addKeyValue("reason", reason)

@@ -1,8 +1,10 @@
 package io.barrel.p2p.discovery;
 
-import io.barrel.p2p.machine.InternalApi;
-import io.barrel.p2p.text.ShownText;
-import io.barrel.p2p.text.WrittenText;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.base.text.UserText;
+import io.barrel.p2p.internal.io.discovery.BoundedFile;
+import io.barrel.p2p.internal.io.discovery.ContactResolver;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,6 +79,11 @@ public final class StaticDiscovery extends GradualDiscovery {
         return resolver.resolve(specs());
     }
 
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
     @Override
     @InternalApi
     public void report(Consumer<Contact> found) throws IOException {
@@ -87,14 +94,24 @@ public final class StaticDiscovery extends GradualDiscovery {
                 all.stream().filter(spec -> !(spec instanceof ContactSpec.Dns)).toList(), found);
     }
 
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
     @Override
     @InternalApi
     public void resolve(Consumer<Contact> found) throws IOException {
         resolver.resolve(names, found);
     }
 
-    /** Whether the last look-up had to ask DNS for contacts. */
-    boolean hasDnsNames() {
+    /**
+     * Whether the last look-up had to ask DNS for contacts.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean hasDnsNames() {
         return !names.isEmpty();
     }
 
@@ -144,7 +161,7 @@ public final class StaticDiscovery extends GradualDiscovery {
 
     private String warn(Path file, int line, MalformedInputException problem) {
         String message =
-                ShownText.of(file.toString()) + ":" + line + ": " + problem.getMessage() + "; this line is ignored";
+                LogSafeText.of(file.toString()) + ":" + line + ": " + problem.getMessage() + "; this line is ignored";
         if (!warned.contains(message)) {
             LOG.atWarn().addKeyValue("filePath", file).addKeyValue("line", line).log(message);
         }
@@ -152,11 +169,11 @@ public final class StaticDiscovery extends GradualDiscovery {
     }
 
     private static String withoutComment(String line) {
-        String text = WrittenText.strip(line);
+        String text = UserText.strip(line);
         int comment = text.indexOf('#');
-        while (comment > 0 && !WrittenText.isBlank(text.codePointBefore(comment))) {
+        while (comment > 0 && !UserText.isBlank(text.codePointBefore(comment))) {
             comment = text.indexOf('#', comment + 1);
         }
-        return WrittenText.value(comment < 0 ? text : text.substring(0, comment));
+        return UserText.value(comment < 0 ? text : text.substring(0, comment));
     }
 }

@@ -1,7 +1,7 @@
 package io.barrel.p2p.engine;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -21,8 +21,8 @@ public record ChannelGcConfig(Duration sweepPeriod, Duration minAge) {
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public ChannelGcConfig {
-        Check.range("channel-gc.sweep-period", sweepPeriod, Duration.ofMillis(100), Duration.ofHours(1));
-        Check.range("channel-gc.min-age", minAge, Duration.ZERO, Duration.ofDays(1));
+        ConfigChecks.range("channel-gc.sweep-period", sweepPeriod, Duration.ofMillis(100), Duration.ofHours(1));
+        ConfigChecks.range("channel-gc.min-age", minAge, Duration.ZERO, Duration.ofDays(1));
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

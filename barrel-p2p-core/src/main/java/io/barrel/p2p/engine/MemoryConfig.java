@@ -1,7 +1,7 @@
 package io.barrel.p2p.engine;
 
-import io.barrel.p2p.error.Check;
-import io.barrel.p2p.memory.Memory;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
+import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.replica.PartConfig;
 import java.util.List;
 
@@ -52,9 +52,9 @@ public final class MemoryConfig implements PartConfig {
     /** Makes a {@link MemoryConfig}. For one thread. */
     public static final class Builder {
 
-        private int heapPercent = Memory.DEFAULT_PERCENT;
+        private int heapPercent = NodeMemory.DEFAULT_PERCENT;
 
-        private int dataPercent = Memory.DEFAULT_DATA_PERCENT;
+        private int dataPercent = NodeMemory.DEFAULT_DATA_PERCENT;
 
         private Builder() {}
 
@@ -76,8 +76,8 @@ public final class MemoryConfig implements PartConfig {
          * @throws io.barrel.p2p.error.InvalidConfigurationException naming the property, its value and the range
          */
         public MemoryConfig build() {
-            Check.range("memory.heap-percent", heapPercent, 5, 90);
-            Check.range("memory.data-percent", dataPercent, 5, 80);
+            ConfigChecks.range("memory.heap-percent", heapPercent, 5, 90);
+            ConfigChecks.range("memory.data-percent", dataPercent, 5, 80);
             return new MemoryConfig(this);
         }
     }

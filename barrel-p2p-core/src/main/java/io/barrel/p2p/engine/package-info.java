@@ -1,4 +1,4 @@
-/** One event loop that passes inputs to the state machines and applies their outputs. */
+/** State and limits of a node. */
 @NullMarked
 package io.barrel.p2p.engine;
 

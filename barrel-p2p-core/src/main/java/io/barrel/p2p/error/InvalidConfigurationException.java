@@ -1,6 +1,7 @@
 package io.barrel.p2p.error;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.error.DurationText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import java.time.Duration;
 
 /** A property has an invalid value; nothing was started. */
@@ -15,7 +16,7 @@ public final class InvalidConfigurationException extends IllegalArgumentExceptio
      * An exception for one property.
      *
      * @param property the name below {@code barrel.p2p}, such as {@code membership.active-size}
-     * @param value what was given; pass a mask for a secret; a duration is shown as {@link DurationText}
+     * @param value what was given; pass a mask for a secret; a duration is shown as {@code DurationText}
      * @param problem what is wrong and how to fix it, as the rest of a sentence: "must be between 1 and 64"
      */
     public InvalidConfigurationException(String property, Object value, String problem) {
@@ -25,7 +26,7 @@ public final class InvalidConfigurationException extends IllegalArgumentExceptio
     }
 
     private static String shown(Object value) {
-        return ShownText.of(value instanceof Duration duration ? DurationText.of(duration) : String.valueOf(value));
+        return LogSafeText.of(value instanceof Duration duration ? DurationText.of(duration) : String.valueOf(value));
     }
 
     /** The property's name below {@code barrel.p2p}. */

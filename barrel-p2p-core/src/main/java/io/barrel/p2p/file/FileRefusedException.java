@@ -1,6 +1,6 @@
 package io.barrel.p2p.file;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 
@@ -12,7 +12,7 @@ public final class FileRefusedException extends IOException {
     private final FileFailure reason;
 
     FileRefusedException(FileFailure reason, String name, NodeId node, String detail) {
-        super("The file " + ShownText.of(name) + " was refused by " + node + ": " + detail);
+        super("The file " + LogSafeText.of(name) + " was refused by " + node + ": " + detail);
         this.reason = reason;
     }
 

@@ -22,10 +22,10 @@ import java.util.function.LongConsumer;
  */
 public final class FileTransfer {
 
-    private static final int PIECE = 64 << 10;
+    private static final int CHUNK_BYTES = 64 << 10;
 
     /** No byte goes over the stream while the other node computes the checksum of a long file, and while its handler works. */
-    private static final Duration HANDLING = Duration.ofHours(1);
+    private static final Duration HANDLER_TIMEOUT = Duration.ofHours(1);
 
     private final Streams streams;
 
@@ -44,7 +44,7 @@ public final class FileTransfer {
      * @throws IllegalStateException if the tag has a handler already
      */
     public Subscription accept(String tag, Path directory, long maxLength, FileHandler handler) {
-        return streams.accept(tag, new IncomingFiles(directory, maxLength, handler));
+        return streams.accept(tag, new FileReceiver(directory, maxLength, handler));
     }
 
     /**
@@ -63,7 +63,7 @@ public final class FileTransfer {
      */
     public void send(NodeId to, String tag, String name, FileContent content, LongConsumer progress)
             throws IOException {
-        Announcement file = Announcement.of(name, content);
+        FileHeader file = FileHeader.of(name, content);
         try {
             transfer(to, tag, file, content, progress, true);
         } catch (StreamException e) {
@@ -78,19 +78,19 @@ public final class FileTransfer {
     }
 
     private void transfer(
-            NodeId to, String tag, Announcement file, FileContent content, LongConsumer progress, boolean mayStartOver)
+            NodeId to, String tag, FileHeader file, FileContent content, LongConsumer progress, boolean mayStartOver)
             throws IOException {
         StreamOptions options = StreamOptions.builder()
                 .context(file.context())
-                .idleTimeout(HANDLING)
+                .idleTimeout(HANDLER_TIMEOUT)
                 .build();
         long resumedAt = 0;
         try (PeerStream stream = open(to, tag, options)) {
-            resumedAt = Answer.read(stream, file.name());
+            resumedAt = FileResponse.read(stream, file.name());
             try (InputStream in = content.open()) {
                 copy(in, stream, file, resumedAt, progress);
             }
-            Answer.read(stream, file.name());
+            FileResponse.read(stream, file.name());
         } catch (FileRefusedException e) {
             if (!mayStartOver || resumedAt == 0 || e.reason() != FileFailure.CHECKSUM_MISMATCH) {
                 throw e;
@@ -101,16 +101,16 @@ public final class FileTransfer {
     }
 
     /** Leaves the stream unfinished if it fails, so that the other end does not take a part for the file. */
-    private static void copy(InputStream in, PeerStream stream, Announcement file, long begin, LongConsumer progress)
+    private static void copy(InputStream in, PeerStream stream, FileHeader file, long begin, LongConsumer progress)
             throws IOException {
         in.skipNBytes(begin);
-        byte[] piece = new byte[PIECE];
+        byte[] chunk = new byte[CHUNK_BYTES];
         for (long sent = begin; sent < file.length(); ) {
-            int count = in.read(piece, 0, (int) Math.min(PIECE, file.length() - sent));
+            int count = in.read(chunk, 0, (int) Math.min(CHUNK_BYTES, file.length() - sent));
             if (count < 0) {
                 throw new IOException("The file " + file.name() + " became shorter while it was sent");
             }
-            stream.output().write(piece, 0, count);
+            stream.output().write(chunk, 0, count);
             sent += count;
             progress.accept(sent);
         }

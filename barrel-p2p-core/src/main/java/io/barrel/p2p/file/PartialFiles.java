@@ -1,6 +1,6 @@
 package io.barrel.p2p.file;
 
-import io.barrel.p2p.error.FileProblem;
+import io.barrel.p2p.internal.base.error.FileProblem;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -48,7 +48,7 @@ final class PartialFiles {
     /** Those in use whose content is still arriving. */
     private final Map<Path, Transfer> receiving = new HashMap<>();
 
-    private record Transfer(NodeId sender, Announcement file) {}
+    private record Transfer(NodeId sender, FileHeader file) {}
 
     /** The file of one transfer, with the number of bytes that it had when it was acquired. */
     record Part(Path path, long length) {}
@@ -60,7 +60,7 @@ final class PartialFiles {
     }
 
     /** Reserves the longest interrupted file with this content, or a new path, until {@link #release}. */
-    Part acquire(NodeId sender, Announcement file) throws IOException, InterruptedException {
+    Part acquire(NodeId sender, FileHeader file) throws IOException, InterruptedException {
         Transfer transfer = new Transfer(sender, file);
         Files.createDirectories(directory);
         lock.lock();

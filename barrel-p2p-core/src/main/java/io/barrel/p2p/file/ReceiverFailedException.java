@@ -1,9 +1,9 @@
 package io.barrel.p2p.file;
 
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
-import io.barrel.p2p.text.ShownText;
 
 /**
  * The handler or the disk of the receiver failed; the cause is in the log of that node. Sending the file again may succeed. As for
@@ -22,7 +22,7 @@ public final class ReceiverFailedException extends StreamException {
                 reset.tag(),
                 PeerStream.FAILED,
                 reset.confirmedBytes(),
-                "The file " + ShownText.of(name) + " was not taken by " + reset.node() + ": " + detail
+                "The file " + LogSafeText.of(name) + " was not taken by " + reset.node() + ": " + detail
                         + "; see the log there");
         this.reason = reason;
     }

@@ -3,7 +3,7 @@ package io.barrel.p2p.file;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamException;
 
-/** The codes with which a receiver that fails resets the stream. Unlike an {@link Answer}, a reset reaches a sender that is still writing. */
+/** The codes with which a receiver that fails resets the stream. Unlike an {@link FileResponse}, a reset reaches a sender that is still writing. */
 enum ResetCode {
     /** All that release e3651f1 sends and expects. */
     UNSPECIFIED(
@@ -23,7 +23,7 @@ enum ResetCode {
 
     /** Resets the stream, with this code if the sender knows it. */
     void reset(PeerStream stream) {
-        stream.reset(Announcement.knowsResetCodes(stream.context()) ? code : UNSPECIFIED.code);
+        stream.reset(FileHeader.knowsResetCodes(stream.context()) ? code : UNSPECIFIED.code);
     }
 
     /** What the failure of its stream means for a file. */

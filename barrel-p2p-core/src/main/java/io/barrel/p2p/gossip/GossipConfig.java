@@ -1,7 +1,7 @@
 package io.barrel.p2p.gossip;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -50,16 +50,17 @@ public record GossipConfig(
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public GossipConfig {
-        Check.range("gossip.max-broadcast", maxBroadcast, 1, 1 << 20);
-        Check.range("gossip.announce-delay", announceDelay, Duration.ofMillis(1), Duration.ofSeconds(1));
-        Check.range("gossip.graft-timeout", graftTimeout, Duration.ofMillis(10), Duration.ofSeconds(10));
-        Check.range("gossip.next-graft-timeout", nextGraftTimeout, Duration.ofMillis(10), Duration.ofSeconds(10));
-        Check.range("gossip.optimization-threshold", optimizationThreshold, 1, 32);
-        Check.range("gossip.cache-age", cacheAge, Duration.ofSeconds(1), Duration.ofMinutes(10));
-        Check.range("gossip.cache-bytes", cacheBytes, maxBroadcast, 1L << 30);
-        Check.range("gossip.queue-length", queueLength, 1, 65_536);
-        Check.range("gossip.queue-bytes", queueBytes, maxBroadcast, 1L << 30);
-        Check.range("gossip.listener-threads", listenerThreads, 1, 10_000);
+        ConfigChecks.range("gossip.max-broadcast", maxBroadcast, 1, 1 << 20);
+        ConfigChecks.range("gossip.announce-delay", announceDelay, Duration.ofMillis(1), Duration.ofSeconds(1));
+        ConfigChecks.range("gossip.graft-timeout", graftTimeout, Duration.ofMillis(10), Duration.ofSeconds(10));
+        ConfigChecks.range(
+                "gossip.next-graft-timeout", nextGraftTimeout, Duration.ofMillis(10), Duration.ofSeconds(10));
+        ConfigChecks.range("gossip.optimization-threshold", optimizationThreshold, 1, 32);
+        ConfigChecks.range("gossip.cache-age", cacheAge, Duration.ofSeconds(1), Duration.ofMinutes(10));
+        ConfigChecks.range("gossip.cache-bytes", cacheBytes, maxBroadcast, 1L << 30);
+        ConfigChecks.range("gossip.queue-length", queueLength, 1, 65_536);
+        ConfigChecks.range("gossip.queue-bytes", queueBytes, maxBroadcast, 1L << 30);
+        ConfigChecks.range("gossip.listener-threads", listenerThreads, 1, 10_000);
     }
 
     /** With the default number of threads. */

@@ -1,4 +1,4 @@
-/** Plumtree: broadcasts that reach every node over a tree that repairs itself (docs/protocol.md). */
+/** Broadcasts to all nodes. */
 @NullMarked
 package io.barrel.p2p.gossip;
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.leader;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,13 @@ public final class Election {
     private final Optional<Leader> leader;
     private final List<NodeId> candidates;
 
-    Election(String name, Optional<Leader> leader, List<NodeId> candidates) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Election(String name, Optional<Leader> leader, List<NodeId> candidates) {
         this.name = name;
         this.leader = leader;
         this.candidates = List.copyOf(candidates);

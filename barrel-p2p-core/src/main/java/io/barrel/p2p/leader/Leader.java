@@ -1,6 +1,7 @@
 package io.barrel.p2p.leader;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.NodeId;
 
 /** The leader of an election, according to one node. */
@@ -9,7 +10,13 @@ public final class Leader {
     private final String election;
     private final Fence fence;
 
-    Leader(String election, Fence fence) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Leader(String election, Fence fence) {
         this.election = election;
         this.fence = fence;
     }

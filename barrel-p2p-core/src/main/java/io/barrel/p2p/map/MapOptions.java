@@ -1,6 +1,7 @@
 package io.barrel.p2p.map;
 
-import io.barrel.p2p.error.Check;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,20 @@ public final class MapOptions {
     /** 100,000 keys, and values that do not expire. */
     public static final MapOptions DEFAULT = builder().build();
 
-    static final Duration SHORTEST = Duration.ofMillis(1);
-    static final Duration LONGEST = Duration.ofDays(3_650);
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final Duration MIN_TTL = Duration.ofMillis(1);
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final Duration MAX_TTL = Duration.ofDays(3_650);
 
     private final int maxEntries;
     private final @Nullable Duration timeToLive;
@@ -62,9 +75,9 @@ public final class MapOptions {
          * @throws io.barrel.p2p.error.InvalidConfigurationException naming the option, its value and the range
          */
         public MapOptions build() {
-            Check.range("max-entries", maxEntries, 1, ReplicatedMaps.MAX_ENTRIES);
+            ConfigChecks.range("max-entries", maxEntries, 1, ReplicatedMaps.MAX_ENTRIES);
             if (timeToLive != null) {
-                Check.range("time-to-live", timeToLive, SHORTEST, LONGEST);
+                ConfigChecks.range("time-to-live", timeToLive, MIN_TTL, MAX_TTL);
             }
             return new MapOptions(this);
         }

@@ -1,5 +1,7 @@
 package io.barrel.p2p.map;
 
+import io.barrel.p2p.internal.base.InternalApi;
+
 /** The number of entries of a map, according to one node. Immutable. */
 public final class MapStatus {
 
@@ -7,7 +9,13 @@ public final class MapStatus {
     private final int entries;
     private final int hidden;
 
-    MapStatus(String name, int entries, int hidden) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public MapStatus(String name, int entries, int hidden) {
         this.name = name;
         this.entries = entries;
         this.hidden = hidden;

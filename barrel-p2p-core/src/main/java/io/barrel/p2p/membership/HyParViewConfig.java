@@ -1,7 +1,7 @@
 package io.barrel.p2p.membership;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -70,12 +70,12 @@ public record HyParViewConfig(
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public HyParViewConfig {
-        Check.range("membership.active-size", activeSize, 1, 64);
-        Check.range("membership.passive-size", passiveSize, 0, 4096);
-        Check.range("membership.arwl", arwl, 0, 32);
-        Check.range("membership.prwl", prwl, 0, arwl);
-        Check.range("membership.shuffle-length", shuffleLength, 1, 64);
-        Check.range("membership.max-fail-count", maxFailCount, 1, 1000);
+        ConfigChecks.range("membership.active-size", activeSize, 1, 64);
+        ConfigChecks.range("membership.passive-size", passiveSize, 0, 4096);
+        ConfigChecks.range("membership.arwl", arwl, 0, 32);
+        ConfigChecks.range("membership.prwl", prwl, 0, arwl);
+        ConfigChecks.range("membership.shuffle-length", shuffleLength, 1, 64);
+        ConfigChecks.range("membership.max-fail-count", maxFailCount, 1, 1000);
         positive("shuffle-period", shufflePeriod);
         positive("base-backoff", baseBackoff);
         positive("passive-max-age", passiveMaxAge);

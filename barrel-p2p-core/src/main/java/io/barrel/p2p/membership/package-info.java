@@ -1,4 +1,4 @@
-/** HyParView: the active and the passive view (Leitão, Pereira, Rodrigues, DSN 2007). */
+/** The neighbours of a node, and joining and leaving the cluster. */
 @NullMarked
 package io.barrel.p2p.membership;
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.messaging;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -24,10 +24,10 @@ public record MessagingConfig(Duration sendTimeout, long queueBytes, int queueLe
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public MessagingConfig {
-        Check.range("messaging.send-timeout", sendTimeout, Duration.ofMillis(100), Messaging.MAX_TIMEOUT);
-        Check.range("messaging.queue-bytes", queueBytes, 1 << 20, 1L << 30);
-        Check.range("messaging.queue-length", queueLength, 1, 1_000_000);
-        Check.range("messaging.handler-threads", handlerThreads, 1, 10_000);
+        ConfigChecks.range("messaging.send-timeout", sendTimeout, Duration.ofMillis(100), Messaging.MAX_TIMEOUT);
+        ConfigChecks.range("messaging.queue-bytes", queueBytes, 1 << 20, 1L << 30);
+        ConfigChecks.range("messaging.queue-length", queueLength, 1, 1_000_000);
+        ConfigChecks.range("messaging.handler-threads", handlerThreads, 1, 10_000);
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

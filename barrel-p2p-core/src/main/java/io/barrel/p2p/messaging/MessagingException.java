@@ -1,6 +1,6 @@
 package io.barrel.p2p.messaging;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.wire.NodeId;
 
 /**
@@ -12,7 +12,7 @@ public sealed class MessagingException extends RuntimeException permits RemoteEr
     private static final long serialVersionUID = 1L;
 
     /** Enough for an address and for the text of the other side. */
-    private static final int MOST = 2_000;
+    private static final int MAX_MESSAGE_LENGTH = 2_000;
 
     private final MessagingFailure failure;
     private final transient NodeId node;
@@ -28,7 +28,7 @@ public sealed class MessagingException extends RuntimeException permits RemoteEr
     public MessagingException(
             MessagingFailure failure, NodeId node, String address, String text, boolean maybeHandled) {
         // Without a stack trace: thrown often while a node is down, and the place says nothing.
-        super(ShownText.of(text, MOST), null, false, false);
+        super(LogSafeText.of(text, MAX_MESSAGE_LENGTH), null, false, false);
         this.failure = failure;
         this.node = node;
         this.address = address;

@@ -1,6 +1,8 @@
 package io.barrel.p2p.messaging;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.protocol.rpc.MessageCodec;
+import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 
@@ -26,7 +28,7 @@ public final class RemoteErrorException extends MessagingException {
     /** A failure with further details from the handler. */
     public RemoteErrorException(NodeId node, String address, String text, String error, ByteBuffer payload) {
         super(MessagingFailure.REMOTE_ERROR, node, address, text);
-        this.error = ShownText.of(error, MessageCodec.MAX_ERROR);
+        this.error = LogSafeText.of(error, MessageCodec.MAX_ERROR);
         this.payload = payload;
     }
 

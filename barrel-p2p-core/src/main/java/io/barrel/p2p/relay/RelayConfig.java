@@ -1,7 +1,7 @@
 package io.barrel.p2p.relay;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -17,7 +17,7 @@ public record RelayConfig(int maxInFlight, Duration cacheSweepPeriod, int castMa
     /** The defaults that docs/reference/configuration.md lists. */
     public static final RelayConfig DEFAULT = new RelayConfig(256, Duration.ofSeconds(60), 32);
 
-    private static final int MOST = 65_536;
+    private static final int MAX_IN_FLIGHT_LIMIT = 65_536;
 
     /**
      * Checks the bounds.
@@ -25,9 +25,9 @@ public record RelayConfig(int maxInFlight, Duration cacheSweepPeriod, int castMa
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public RelayConfig {
-        Check.range("router.max-in-flight", maxInFlight, 1, MOST);
-        Check.range("router.cache-sweep-period", cacheSweepPeriod, Duration.ofMillis(100), Duration.ofHours(1));
-        Check.range("proxy.cast-max-in-flight", castMaxInFlight, 1, MOST);
+        ConfigChecks.range("router.max-in-flight", maxInFlight, 1, MAX_IN_FLIGHT_LIMIT);
+        ConfigChecks.range("router.cache-sweep-period", cacheSweepPeriod, Duration.ofMillis(100), Duration.ofHours(1));
+        ConfigChecks.range("proxy.cast-max-in-flight", castMaxInFlight, 1, MAX_IN_FLIGHT_LIMIT);
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

@@ -1,4 +1,4 @@
-/** Routes to nodes that cannot be dialled, over nodes that can (docs/protocol.md, Relays). */
+/** The configuration of relays. */
 @NullMarked
 package io.barrel.p2p.relay;
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.replica;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -24,9 +24,11 @@ public record ReplicaConfig(Duration antiEntropyPeriod, Duration maxClockSkew, D
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public ReplicaConfig {
-        Check.range("replica.anti-entropy-period", antiEntropyPeriod, Duration.ofSeconds(1), Duration.ofHours(1));
-        Check.range("replica.max-clock-skew", maxClockSkew, Duration.ofSeconds(1), Duration.ofHours(1));
-        Check.range("replica.tombstone-retention", tombstoneRetention, Duration.ofMinutes(1), Duration.ofDays(365));
+        ConfigChecks.range(
+                "replica.anti-entropy-period", antiEntropyPeriod, Duration.ofSeconds(1), Duration.ofHours(1));
+        ConfigChecks.range("replica.max-clock-skew", maxClockSkew, Duration.ofSeconds(1), Duration.ofHours(1));
+        ConfigChecks.range(
+                "replica.tombstone-retention", tombstoneRetention, Duration.ofMinutes(1), Duration.ofDays(365));
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

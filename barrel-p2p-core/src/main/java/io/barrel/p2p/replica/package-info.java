@@ -1,7 +1,4 @@
-/**
- * A last-writer-wins map that every node holds: changes are broadcast, and missed ones found by comparing digests
- * (docs/protocol.md).
- */
+/** The configuration of replication. */
 @NullMarked
 package io.barrel.p2p.replica;
 

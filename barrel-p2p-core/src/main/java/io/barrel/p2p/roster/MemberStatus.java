@@ -1,5 +1,6 @@
 package io.barrel.p2p.roster;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -27,13 +28,23 @@ public enum MemberStatus {
         this.rank = rank;
     }
 
-    /** Its position in the order, as on the wire. */
-    int rank() {
+    /**
+     * Its position in the order, as on the wire.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public int rank() {
         return rank;
     }
 
-    /** The status with that rank; empty if there is none. */
-    static Optional<MemberStatus> ofRank(int rank) {
+    /**
+     * The status with that rank; empty if there is none.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static Optional<MemberStatus> ofRank(int rank) {
         return Optional.ofNullable(BY_RANK.get(rank));
     }
 

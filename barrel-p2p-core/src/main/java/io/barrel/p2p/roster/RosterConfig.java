@@ -1,7 +1,7 @@
 package io.barrel.p2p.roster;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
@@ -25,10 +25,10 @@ public record RosterConfig(
      * @throws InvalidConfigurationException naming the property, its value and the range
      */
     public RosterConfig {
-        Check.range("roster.suspicion-timeout", suspicionTimeout, Duration.ofMillis(100), Duration.ofMinutes(5));
-        Check.range("roster.suspicion-min", suspicionMin, Duration.ofMillis(100), suspicionTimeout);
-        Check.range("roster.probe-period", probePeriod, Duration.ofSeconds(1), Duration.ofHours(1));
-        Check.range("roster.dead-retention", deadRetention, Duration.ofMinutes(1), Duration.ofDays(30));
+        ConfigChecks.range("roster.suspicion-timeout", suspicionTimeout, Duration.ofMillis(100), Duration.ofMinutes(5));
+        ConfigChecks.range("roster.suspicion-min", suspicionMin, Duration.ofMillis(100), suspicionTimeout);
+        ConfigChecks.range("roster.probe-period", probePeriod, Duration.ofSeconds(1), Duration.ofHours(1));
+        ConfigChecks.range("roster.dead-retention", deadRetention, Duration.ofMinutes(1), Duration.ofDays(30));
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

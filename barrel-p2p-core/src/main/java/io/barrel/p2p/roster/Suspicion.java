@@ -1,6 +1,7 @@
 package io.barrel.p2p.roster;
 
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +26,13 @@ public record Suspicion(
         Outcome outcome,
         @Nullable Instant ended) {
 
-    /** The same suspicion, ended. */
-    Suspicion ended(Outcome newOutcome, Instant when) {
+    /**
+     * The same suspicion, ended.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Suspicion ended(Outcome newOutcome, Instant when) {
         return new Suspicion(node, incarnation, accuser, reason, since, newOutcome, when);
     }
 

@@ -1,4 +1,4 @@
-/** Which members are alive: a replica with one entry for each, with suspicion, refutation and vouching (docs/protocol.md). */
+/** The members of the cluster and their status. */
 @NullMarked
 package io.barrel.p2p.roster;
 

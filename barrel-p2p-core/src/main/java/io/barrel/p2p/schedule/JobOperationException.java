@@ -1,6 +1,7 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.replica.Answer;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
 
 /** A job or a run could not be started, interrupted, paused or resumed. Nothing has changed. */
 public final class JobOperationException extends RuntimeException {
@@ -30,8 +31,14 @@ public final class JobOperationException extends RuntimeException {
             this.text = text;
         }
 
-        Answer answer() {
-            return Answer.refused(text);
+        /**
+         * Not API.
+         *
+         * @hidden
+         */
+        @InternalApi
+        public CommandResult answer() {
+            return CommandResult.refused(text);
         }
     }
 
@@ -44,9 +51,11 @@ public final class JobOperationException extends RuntimeException {
      * Throws if an operation was not carried out.
      *
      * @param what the operation, as it follows "Cannot"
+     * @hidden
      */
-    static void check(Answer answer, String what) {
-        if (answer.outcome() == Answer.Outcome.DONE) {
+    @InternalApi
+    public static void check(CommandResult answer, String what) {
+        if (answer.outcome() == CommandResult.Outcome.DONE) {
             return;
         }
         String message = "Cannot " + what + ": " + answer.detail();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class JobOptions {
 
     // Before DEFAULT, which is checked against it.
-    private static final Duration LONGEST_INITIAL_DELAY = Duration.ofDays(1);
+    private static final Duration MAX_INITIAL_DELAY = Duration.ofDays(1);
 
     /** Of missed ticks only the last one runs, however late; each occurrence is tried up to 10 times. */
     public static final JobOptions DEFAULT = builder().build();
@@ -16,8 +17,8 @@ public final class JobOptions {
     /** The largest number of attempts. */
     public static final int MAX_ATTEMPTS = 1_000;
 
-    private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofDays(3_650);
+    private static final Duration MIN_DURATION = Duration.ofSeconds(1);
+    private static final Duration MAX_DURATION = Duration.ofDays(3_650);
 
     private final Missed missed;
     private final @Nullable Duration notLaterThan;
@@ -58,7 +59,13 @@ public final class JobOptions {
         return timeout;
     }
 
-    long timeoutMillis() {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public long timeoutMillis() {
         return timeout == null ? 0 : timeout.toMillis();
     }
 
@@ -150,14 +157,15 @@ public final class JobOptions {
                 throw new IllegalArgumentException(
                         "attempts must be from 1 to " + MAX_ATTEMPTS + ", found " + attempts);
             }
-            if (notLaterThan != null && (notLaterThan.compareTo(SHORTEST) < 0 || notLaterThan.compareTo(LONGEST) > 0)) {
+            if (notLaterThan != null
+                    && (notLaterThan.compareTo(MIN_DURATION) < 0 || notLaterThan.compareTo(MAX_DURATION) > 0)) {
                 throw new IllegalArgumentException(
                         "notLaterThan must be from 1 s to 3,650 days, found " + notLaterThan);
             }
-            if (timeout != null && (timeout.compareTo(SHORTEST) < 0 || timeout.compareTo(LONGEST) > 0)) {
+            if (timeout != null && (timeout.compareTo(MIN_DURATION) < 0 || timeout.compareTo(MAX_DURATION) > 0)) {
                 throw new IllegalArgumentException("timeout must be from 1 s to 3,650 days, found " + timeout);
             }
-            if (initialDelay.isNegative() || initialDelay.compareTo(LONGEST_INITIAL_DELAY) > 0) {
+            if (initialDelay.isNegative() || initialDelay.compareTo(MAX_INITIAL_DELAY) > 0) {
                 throw new IllegalArgumentException("initialDelay must be from 0 to 1 day, found " + initialDelay);
             }
             return new JobOptions(this);

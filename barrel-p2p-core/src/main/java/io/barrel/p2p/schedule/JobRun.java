@@ -1,5 +1,7 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.state.task.RunOwner;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,18 +17,23 @@ public final class JobRun {
     private final String job;
     private final long scheduledFor;
     private final int attempt;
-    private final Runner runner;
+    private final RunOwner runner;
     private final long endedAt;
     private final String error;
     private final boolean givenUp;
 
-    /** Creates a run, as states have it: without the name of its job. Times are in milliseconds since 1970. */
-    JobRun(long scheduledFor, int attempt, Runner runner, long endedAt, String error, boolean givenUp) {
+    /**
+     * Creates a run, as states have it: without the name of its job. Times are in milliseconds since 1970.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public JobRun(long scheduledFor, int attempt, RunOwner runner, long endedAt, String error, boolean givenUp) {
         this("", scheduledFor, attempt, runner, endedAt, error, givenUp);
     }
 
     private JobRun(
-            String job, long scheduledFor, int attempt, Runner runner, long endedAt, String error, boolean givenUp) {
+            String job, long scheduledFor, int attempt, RunOwner runner, long endedAt, String error, boolean givenUp) {
         this.job = job;
         this.scheduledFor = scheduledFor;
         this.attempt = attempt;
@@ -36,13 +43,23 @@ public final class JobRun {
         this.givenUp = givenUp;
     }
 
-    /** The same run with the name of its job or reminder. */
-    JobRun named(String name) {
+    /**
+     * The same run with the name of its job or reminder.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public JobRun named(String name) {
         return new JobRun(name, scheduledFor, attempt, runner, endedAt, error, givenUp);
     }
 
-    /** The same run with a shorter error, if it is long. */
-    JobRun shortened() {
+    /**
+     * The same run with a shorter error, if it is long.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public JobRun shortened() {
         return error.length() <= SHORT_ERROR
                 ? this
                 : new JobRun(
@@ -89,11 +106,23 @@ public final class JobRun {
         return givenUp;
     }
 
-    Runner runner() {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public RunOwner runner() {
         return runner;
     }
 
-    long endedAt() {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public long endedAt() {
         return endedAt;
     }
 

@@ -1,7 +1,13 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.claim.GroupView.Participant;
-import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.task.AttemptFailover;
+import io.barrel.p2p.internal.state.task.JobControlState;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.RunOwner;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +22,13 @@ public final class JobStatus {
     private final List<Participant> nodes;
     private final boolean overrunning;
 
-    JobStatus(String name, JobState state, ByteString runs, List<Participant> nodes, boolean overrunning) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public JobStatus(String name, JobState state, ByteString runs, List<Participant> nodes, boolean overrunning) {
         this.overrunning = overrunning;
         this.name = name;
         this.state = state;
@@ -52,7 +64,7 @@ public final class JobStatus {
 
     /** When an operator paused the job; empty if it is not paused. */
     public Optional<Instant> pausedSince() {
-        Control control = state.control();
+        JobControlState control = state.control();
         return control.paused() ? Optional.of(Instant.ofEpochMilli(control.pauseChangedAt())) : Optional.empty();
     }
 
@@ -62,7 +74,7 @@ public final class JobStatus {
      */
     public List<NodeId> pauseIgnoredBy() {
         return nodes.stream()
-                .filter(node -> state.control().paused() && Failover.isEarlierRelease(node))
+                .filter(node -> state.control().paused() && AttemptFailover.isEarlierRelease(node))
                 .map(Participant::node)
                 .toList();
     }
@@ -74,7 +86,7 @@ public final class JobStatus {
 
     /** The node on which the job runs at the moment; empty if it does not run. */
     public Optional<NodeId> runningAt() {
-        return Optional.ofNullable(state.runner()).map(Runner::node);
+        return Optional.ofNullable(state.runner()).map(RunOwner::node);
     }
 
     /**
@@ -82,14 +94,14 @@ public final class JobStatus {
      * is paused or off, and for a moment after its recurrence has changed.
      */
     public Optional<Instant> next() {
-        boolean paused = state.isHeldBack() || (state.control().paused() && state.runner() != null);
+        boolean paused = state.isBlockedByPause() || (state.control().paused() && state.runner() != null);
         long next = paused || isOff() ? 0 : state.next();
         return next == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
     }
 
     /** How many attempts the present occurrence has had, including one that is running; 0 if none has begun. */
     public int attempts() {
-        return state.turn().attempt();
+        return state.occurrence().attempt();
     }
 
     /** The last run that ended, whether it succeeded or failed; empty if none is known. */
@@ -113,7 +125,7 @@ public final class JobStatus {
 
     /** How many ticks were left out since the cluster has known the job. */
     public long missed() {
-        return state.missedEver();
+        return state.totalMissed();
     }
 
     @Override

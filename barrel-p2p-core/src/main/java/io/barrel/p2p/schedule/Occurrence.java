@@ -1,6 +1,7 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +16,24 @@ public final class Occurrence {
     private final int missed;
     private final ByteString payload;
 
-    Occurrence(String job, Instant scheduledFor, int attempt, int missed) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Occurrence(String job, Instant scheduledFor, int attempt, int missed) {
         this(null, job, scheduledFor, attempt, missed, ByteString.EMPTY);
     }
 
-    /** The occurrence of a reminder. */
-    Occurrence(@Nullable String topic, String job, Instant scheduledFor, int attempt, int missed, ByteString payload) {
+    /**
+     * The occurrence of a reminder.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Occurrence(
+            @Nullable String topic, String job, Instant scheduledFor, int attempt, int missed, ByteString payload) {
         this.topic = topic;
         this.job = job;
         this.scheduledFor = scheduledFor;

@@ -1,5 +1,7 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.internal.state.task.FixedDelay;
+import io.barrel.p2p.internal.state.task.FixedRate;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +34,7 @@ public interface Recurrence {
      * @throws IllegalArgumentException if the interval is out of bounds
      */
     static Recurrence every(Duration interval) {
-        return new Interval(interval);
+        return new FixedRate(interval);
     }
 
     /**

@@ -1,6 +1,10 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TickPlan;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +25,7 @@ public final class Reminder {
     /** The largest payload, in bytes. */
     public static final int MAX_PAYLOAD = 32 << 10;
 
-    private static final Duration LONGEST = Duration.ofDays(36_500);
+    private static final Duration MAX_DELAY = Duration.ofDays(36_500);
     private static final Instant FIRST = Instant.ofEpochMilli(1);
     private static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
@@ -67,7 +71,7 @@ public final class Reminder {
      * @throws IllegalArgumentException if the delay is out of bounds
      */
     public static Reminder in(Duration delay) {
-        if (delay.isNegative() || delay.compareTo(LONGEST) > 0) {
+        if (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0) {
             throw new IllegalArgumentException("The delay of a reminder must be from 0 to 36,500 days, not " + delay);
         }
         return new Reminder(null, delay, null, JobOptions.DEFAULT, ByteString.EMPTY, false);
@@ -185,9 +189,11 @@ public final class Reminder {
      *
      * @param now the time of the wall clock
      * @throws IllegalArgumentException if its recurrence has no time from now on, or its text is not valid
+     * @hidden
      */
-    JobState state(long now) {
-        return JobState.remind(Declaration.of(recurrence, options, payload), first(now), now);
+    @InternalApi
+    public JobState state(long now) {
+        return JobState.newReminder(TaskDefinition.of(recurrence, options, payload), first(now), now);
     }
 
     private long first(long now) {
@@ -197,7 +203,7 @@ public final class Reminder {
         if (recurrence == null) {
             return now + (in == null ? 0 : in.toMillis());
         }
-        long first = Plan.next(recurrence, now);
+        long first = TickPlan.next(recurrence, now);
         if (first == 0) {
             throw new IllegalArgumentException("The recurrence " + recurrence.text() + " has no time from now on");
         }

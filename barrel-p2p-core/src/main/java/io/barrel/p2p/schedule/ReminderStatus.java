@@ -1,5 +1,9 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.ReminderCondition;
+import io.barrel.p2p.internal.state.task.RunOwner;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -14,7 +18,13 @@ public final class ReminderStatus {
     private final boolean overdue;
     private final boolean overrunning;
 
-    ReminderStatus(String topic, String name, JobState state, long wallMillis) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public ReminderStatus(String topic, String name, JobState state, long wallMillis) {
         this.topic = topic;
         this.name = name;
         this.state = state;
@@ -64,12 +74,12 @@ public final class ReminderStatus {
 
     /** The node whose handler is at work; empty if none is. */
     public Optional<NodeId> runningAt() {
-        return Optional.ofNullable(state.runner()).map(Runner::node);
+        return Optional.ofNullable(state.runner()).map(RunOwner::node);
     }
 
     /** How many attempts the present occurrence has had, including one that is under way; 0 if none has begun. */
     public int attempts() {
-        return state.turn().attempt();
+        return state.occurrence().attempt();
     }
 
     /**
@@ -92,7 +102,7 @@ public final class ReminderStatus {
 
     /** How many times it did not come because it would have been too late. */
     public long missed() {
-        return state.missedEver();
+        return state.totalMissed();
     }
 
     @Override

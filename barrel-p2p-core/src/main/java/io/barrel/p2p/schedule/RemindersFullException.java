@@ -1,11 +1,19 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.internal.base.InternalApi;
+
 /** A reminder was not scheduled because the cluster has as many as it may, or because maps and reminders take their share of the heap. Nothing changed. */
 public final class RemindersFullException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    RemindersFullException(String message) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public RemindersFullException(String message) {
         super(message);
     }
 }

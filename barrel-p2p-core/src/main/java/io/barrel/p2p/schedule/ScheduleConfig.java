@@ -1,6 +1,6 @@
 package io.barrel.p2p.schedule;
 
-import io.barrel.p2p.error.Check;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.replica.PartConfig;
 import java.time.Duration;
 
@@ -61,8 +61,8 @@ public final class ScheduleConfig implements PartConfig {
          * @throws io.barrel.p2p.error.InvalidConfigurationException naming the property, its value and the range
          */
         public ScheduleConfig build() {
-            Check.range("schedule.threads", threads, 1, 1_000);
-            Check.range("schedule.stop-timeout", stopTimeout, Duration.ZERO, Duration.ofHours(1));
+            ConfigChecks.range("schedule.threads", threads, 1, 1_000);
+            ConfigChecks.range("schedule.stop-timeout", stopTimeout, Duration.ZERO, Duration.ofHours(1));
             return new ScheduleConfig(this);
         }
     }

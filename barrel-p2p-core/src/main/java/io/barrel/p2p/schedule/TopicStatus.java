@@ -1,5 +1,9 @@
 package io.barrel.p2p.schedule;
 
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.ReminderCondition;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.Collection;
@@ -18,7 +22,13 @@ public final class TopicStatus {
     private final long overrunning;
     private final List<JobRun> lastRuns;
 
-    TopicStatus(
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public TopicStatus(
             String topic,
             List<NodeId> nodes,
             Collection<ScheduleEntry> reminders,

@@ -1,6 +1,7 @@
 package io.barrel.p2p.scope;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.replica.PartConfig;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,7 +50,13 @@ public final class Scope implements PartConfig {
         }
     }
 
-    static boolean isValid(String text) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static boolean isValid(String text) {
         return !text.isEmpty() && text.length() <= MAX_NAME && text.chars().noneMatch(Character::isISOControl);
     }
 

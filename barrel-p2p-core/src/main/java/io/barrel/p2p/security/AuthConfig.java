@@ -1,8 +1,10 @@
 package io.barrel.p2p.security;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.text.WrittenText;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
+import io.barrel.p2p.internal.base.text.UserText;
+import io.barrel.p2p.internal.protocol.handshake.CookieOnlyNodes;
+import io.barrel.p2p.internal.protocol.handshake.Fingerprint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -50,10 +52,10 @@ public record AuthConfig(
      * @throws InvalidConfigurationException naming the property, its value and the fix
      */
     public AuthConfig {
-        cookieOnlyNodes = cookieOnlyNodes.stream().map(WrittenText::value).toList();
+        cookieOnlyNodes = cookieOnlyNodes.stream().map(UserText::value).toList();
         revokers = revokers.stream().map(AuthConfig::fingerprint).toList();
-        Check.range("auth.handshake-timeout", handshakeTimeout, Duration.ofMillis(100), Duration.ofMinutes(5));
-        Check.range("auth.timestamp-window", timestampWindow, Duration.ofMillis(1), Duration.ofDays(1));
+        ConfigChecks.range("auth.handshake-timeout", handshakeTimeout, Duration.ofMillis(100), Duration.ofMinutes(5));
+        ConfigChecks.range("auth.timestamp-window", timestampWindow, Duration.ofMillis(1), Duration.ofDays(1));
         if (maxPins < 1) {
             throw new InvalidConfigurationException("auth.max-pins", maxPins, "must be at least 1");
         }
@@ -67,10 +69,11 @@ public record AuthConfig(
                             + " are accepted: remove those that no node uses any more");
         }
         if (cookie.isPlaceholder()) {
-            checkOtherDefence(enabled, cookieOnlyNodes, "cookie is still the default placeholder: set a secret cookie");
+            requireOtherProtection(
+                    enabled, cookieOnlyNodes, "cookie is still the default placeholder: set a secret cookie");
         }
         if (previousCookies.stream().anyMatch(Cookie::isPlaceholder)) {
-            checkOtherDefence(
+            requireOtherProtection(
                     enabled, cookieOnlyNodes, "previous-cookies has the default placeholder: remove it from there");
         }
     }
@@ -104,7 +107,7 @@ public record AuthConfig(
     }
 
     /** The well-known default cookie must not be all that a peer has to prove. */
-    private static void checkOtherDefence(boolean enabled, List<String> cookieOnlyNodes, String flaw) {
+    private static void requireOtherProtection(boolean enabled, List<String> cookieOnlyNodes, String flaw) {
         if (!enabled) {
             throw new InvalidConfigurationException(
                     "auth.enabled",
@@ -127,10 +130,10 @@ public record AuthConfig(
     /** Accepts a fingerprint as other tools show it too: in capitals, with colons or blanks. */
     private static String fingerprint(String revoker) {
         String digits = FINGERPRINT_MARKS
-                .matcher(WrittenText.value(revoker))
+                .matcher(UserText.value(revoker))
                 .replaceAll("")
                 .toLowerCase(Locale.ROOT);
-        if (!Fingerprint.isOne(digits)) {
+        if (!Fingerprint.isValid(digits)) {
             throw new InvalidConfigurationException(
                     "auth.revokers",
                     revoker,

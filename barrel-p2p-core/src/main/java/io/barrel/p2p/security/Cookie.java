@@ -1,7 +1,8 @@
 package io.barrel.p2p.security;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.text.WrittenText;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.text.UserText;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -45,11 +46,16 @@ public final class Cookie {
      */
     public boolean hasBlankEnds() {
         String text = new String(secret, StandardCharsets.UTF_8);
-        return !WrittenText.strip(text).equals(text);
+        return !UserText.strip(text).equals(text);
     }
 
-    /** A new HMAC-SHA-256 with this cookie as its key. */
-    Mac newMac() {
+    /**
+     * A new HMAC-SHA-256 with this cookie as its key.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Mac newMac() {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(secret, "HmacSHA256"));

@@ -1,5 +1,9 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.protocol.handshake.CertificateGenerator;
+import io.barrel.p2p.internal.protocol.handshake.Fingerprint;
+import io.barrel.p2p.internal.protocol.handshake.Pem;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.io.ByteArrayInputStream;
@@ -27,16 +31,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS certificate of a node with its private key: ECDSA on P-256, self-signed unless it was created elsewhere. It
- * serves encryption only; a node is identified by its {@link NodeIdentity}. Immutable, safe for use by any thread.
+ * serves encryption only; a node is identified by its {@code NodeIdentity}. Immutable, safe for use by any thread.
  */
 public final class NodeCertificate {
 
     /** The default validity of a certificate: longer than a node lives, because trust does not depend on dates. */
     public static final Duration DEFAULT_VALIDITY = Duration.ofDays(3650);
 
-    static final String ALGORITHM = "SHA256withECDSA";
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final String ALGORITHM = "SHA256withECDSA";
+
     private static final String RSA_ALGORITHM = "SHA256withRSA";
-    static final String CURVE = "secp256r1";
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final String CURVE = "secp256r1";
+
     private static final int MIN_RSA_BITS = 2_048;
     private static final String CERTIFICATE = "CERTIFICATE";
     private static final String PRIVATE_KEY = "PRIVATE KEY";
@@ -45,7 +63,13 @@ public final class NodeCertificate {
     private final X509Certificate x509;
     private final byte[] der;
 
-    NodeCertificate(PrivateKey privateKey, X509Certificate x509) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public NodeCertificate(PrivateKey privateKey, X509Certificate x509) {
         this.privateKey = privateKey;
         this.x509 = x509;
         try {
@@ -63,7 +87,7 @@ public final class NodeCertificate {
      * @param validity how long from now it is valid
      */
     public static NodeCertificate generate(NodeId node, Instant now, Duration validity, SecureRandom random) {
-        return NewCertificate.generate(node, now, validity, random);
+        return CertificateGenerator.generate(node, now, validity, random);
     }
 
     /**
@@ -113,8 +137,13 @@ public final class NodeCertificate {
         }
     }
 
-    /** The certificate of a PEM file. */
-    static X509Certificate parseCertificate(byte[] pem) {
+    /**
+     * The certificate of a PEM file.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static X509Certificate parseCertificate(byte[] pem) {
         try {
             X509Certificate x509 = (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(Pem.decode(CERTIFICATE, pem)));
@@ -128,8 +157,13 @@ public final class NodeCertificate {
         }
     }
 
-    /** The private key of a PEM file. No part of it appears in an exception. */
-    static PrivateKey parsePrivateKey(byte[] pem) {
+    /**
+     * The private key of a PEM file. No part of it appears in an exception.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static PrivateKey parsePrivateKey(byte[] pem) {
         try {
             return KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(Pem.decode(PRIVATE_KEY, pem)));
         } catch (GeneralSecurityException e) {
@@ -137,8 +171,13 @@ public final class NodeCertificate {
         }
     }
 
-    /** The two together; null if the key does not belong to the certificate. */
-    static @Nullable NodeCertificate join(PrivateKey privateKey, X509Certificate x509) {
+    /**
+     * The two together; null if the key does not belong to the certificate.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static @Nullable NodeCertificate join(PrivateKey privateKey, X509Certificate x509) {
         return belongTogether(privateKey, x509) ? new NodeCertificate(privateKey, x509) : null;
     }
 
@@ -175,11 +214,23 @@ public final class NodeCertificate {
         return Fingerprint.of(der);
     }
 
-    byte[] certificatePem() {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public byte[] certificatePem() {
         return Pem.encode(CERTIFICATE, der);
     }
 
-    byte[] privateKeyPem() {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public byte[] privateKeyPem() {
         return Pem.encode(PRIVATE_KEY, privateKey.getEncoded());
     }
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,8 +28,13 @@ public record Pin(
         List<String> predecessors,
         @Nullable Instant followed) {
 
-    /** The most predecessors that are remembered. */
-    static final int MAX_PREDECESSORS = 16;
+    /**
+     * The most predecessors that are remembered.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final int MAX_PREDECESSORS = 16;
 
     /**
      * Takes a copy of the list.
@@ -48,12 +54,23 @@ public record Pin(
         this(node, publicKey, addedAt, lastSeen, source, List.of(), null);
     }
 
-    Pin followedUpTo(@Nullable Instant time) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Pin followedUpTo(@Nullable Instant time) {
         return new Pin(node, publicKey, addedAt, lastSeen, source, predecessors, time);
     }
 
-    /** The same pin, as if it had been made at that time. For an operator's pin, {@code followed} changes with it. */
-    Pin datedAt(Instant time) {
+    /**
+     * The same pin, as if it had been made at that time. For an operator's pin, {@code followed} changes with it.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Pin datedAt(Instant time) {
         Instant seen = lastSeen != null && lastSeen.isAfter(time) ? time : lastSeen;
         return new Pin(node, publicKey, time, seen, source, predecessors, source == Source.OPERATOR ? time : followed);
     }
@@ -61,12 +78,21 @@ public record Pin(
     /**
      * Whether the succession was followed up to a time that was still in the future then, because both the peer's clock
      * and this node's were ahead. In that case only keys that were pinned before are known to be older.
+     *
+     * @hidden
      */
-    boolean isFollowedIntoFuture(Duration tolerance) {
+    @InternalApi
+    public boolean isFollowedIntoFuture(Duration tolerance) {
         return followed != null && followed.isAfter(addedAt.plus(tolerance));
     }
 
-    Pin seenAt(Instant time) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public Pin seenAt(Instant time) {
         return new Pin(node, publicKey, addedAt, time, source, predecessors, followed);
     }
 

@@ -1,5 +1,7 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.internal.protocol.handshake.Fingerprint;
+import io.barrel.p2p.internal.protocol.handshake.PublicKeyFormats;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.Arrays;
 
@@ -33,7 +35,7 @@ public final class PublicKey {
      * @throws MalformedInputException saying what it is instead, such as a private key
      */
     public static PublicKey ofBase64(String text) {
-        return WrittenKey.parse(text);
+        return PublicKeyFormats.parse(text);
     }
 
     /** A copy of the raw bytes. */

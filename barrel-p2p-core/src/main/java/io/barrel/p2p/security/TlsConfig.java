@@ -1,7 +1,7 @@
 package io.barrel.p2p.security;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ public record TlsConfig(
     private static final String AUTO_ROTATE_BEFORE = "tls.auto-rotate-before";
 
     /** A certificate must be at least a day old before it is rotated. */
-    private static final Duration MOST = NodeCertificate.DEFAULT_VALIDITY.minusDays(1);
+    private static final Duration MAX_ROTATE_BEFORE = NodeCertificate.DEFAULT_VALIDITY.minusDays(1);
 
     /**
      * Checks the bounds.
@@ -30,7 +30,7 @@ public record TlsConfig(
      */
     public TlsConfig {
         if (autoRotateBefore != null) {
-            Check.range(AUTO_ROTATE_BEFORE, autoRotateBefore, Duration.ofHours(1), MOST);
+            ConfigChecks.range(AUTO_ROTATE_BEFORE, autoRotateBefore, Duration.ofHours(1), MAX_ROTATE_BEFORE);
             if (source != null) {
                 throw new InvalidConfigurationException(
                         AUTO_ROTATE_BEFORE,

@@ -1,4 +1,4 @@
-/** Identity, trust and the authentication handshake; keys and certificates on disk. */
+/** Identity, trust, admission of peers and key rotation. */
 @NullMarked
 package io.barrel.p2p.security;
 

@@ -1,12 +1,12 @@
 package io.barrel.p2p.shard;
 
-import io.barrel.p2p.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import java.time.Duration;
 
 /** How a node takes part in a group of partitions. Immutable; made by {@link #builder()}. */
 public final class ShardOptions {
 
-    private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final Duration MAX_RELEASE_TIMEOUT = Duration.ofMinutes(5);
 
     /** 256 partitions, and 10 s to finish with one that moves. */
     public static final ShardOptions DEFAULT = builder().build();
@@ -109,7 +109,7 @@ public final class ShardOptions {
                 throw new IllegalArgumentException(
                         "A group must have 1 to " + MAX_PARTITIONS + " partitions, not " + partitions);
             }
-            if (releaseTimeout.isNegative() || releaseTimeout.compareTo(LONGEST) > 0) {
+            if (releaseTimeout.isNegative() || releaseTimeout.compareTo(MAX_RELEASE_TIMEOUT) > 0) {
                 throw new IllegalArgumentException("releaseTimeout must be from 0 to 5 min, found " + releaseTimeout);
             }
             checkThreads("acquireThreads", acquireThreads);

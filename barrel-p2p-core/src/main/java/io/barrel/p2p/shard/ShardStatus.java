@@ -1,5 +1,6 @@
 package io.barrel.p2p.shard;
 
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +17,13 @@ public final class ShardStatus {
     private final int acquiring;
     private final List<Integer> failed;
 
-    ShardStatus(
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public ShardStatus(
             String name,
             int partitions,
             Map<NodeId, Integer> owners,

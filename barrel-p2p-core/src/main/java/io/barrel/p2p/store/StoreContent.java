@@ -1,6 +1,6 @@
 package io.barrel.p2p.store;
 
-import io.barrel.p2p.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

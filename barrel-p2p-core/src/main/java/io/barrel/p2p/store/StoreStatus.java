@@ -1,6 +1,6 @@
 package io.barrel.p2p.store;
 
-import io.barrel.p2p.machine.InternalApi;
+import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -69,7 +69,11 @@ public final class StoreStatus {
         loaded(content.damaged(), entriesNow, bytesNow);
     }
 
-    /** The node has read its file. */
+    /**
+     * The node has read its file.
+     *
+     * @hidden
+     */
     @InternalApi
     public void loaded(@Nullable Path damagedFile, long entriesNow, long bytesNow) {
         problem = null;
@@ -78,14 +82,26 @@ public final class StoreStatus {
         bytes = bytesNow;
     }
 
-    void wrote(long tookMillis, long entriesNow, long bytesNow) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public void onWritten(long tookMillis, long entriesNow, long bytesNow) {
         problem = null;
         entries = entriesNow;
         bytes = bytesNow;
         writes.forEach(timer -> timer.record(Duration.ofMillis(tookMillis)));
     }
 
-    void failed(StoreException failure) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public void onFailure(StoreException failure) {
         problem = failure;
         count(failure.reason()).increment();
     }

@@ -1,6 +1,8 @@
 package io.barrel.p2p.store;
 
-import io.barrel.p2p.replica.SyncView;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
 import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** The synchronization of a node at one moment, and how much it holds. All numbers are 0 while it is stopped. Immutable. */
 public final class SyncStatus {
 
-    static final SyncStatus STOPPED = new SyncStatus();
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public static final SyncStatus STOPPED = new SyncStatus();
 
     private final SyncState state;
     private final boolean hasBeenSynchronized;
@@ -34,7 +42,13 @@ public final class SyncStatus {
         this.problem = null;
     }
 
-    SyncStatus(DurableParts parts) {
+    /**
+     * Not API.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public SyncStatus(DurableStates parts) {
         this.state = switch (parts.phase()) {
             case FULL -> SyncState.FULL;
             case WAITING -> SyncState.WAITING;
@@ -48,7 +62,7 @@ public final class SyncStatus {
         this.tombstones = parts.sum(SyncView::tombstones);
         this.horizon = Math.max(parts.maps().horizon(), parts.reminders().horizon());
         this.bytes = parts.maps().memory().used();
-        this.maxBytes = parts.maps().memory().most();
+        this.maxBytes = parts.maps().memory().max();
         this.setAside = parts.sum(SyncView::setAside);
         this.problem = state == SyncState.FULL ? parts.tooLarge() : null;
     }

@@ -1,4 +1,4 @@
-/** Keeps jobs, reminders and maps on the disk of each node, so that they outlive all nodes. */
+/** The status of the store, and the synchronization with the cluster. */
 @NullMarked
 package io.barrel.p2p.store;
 

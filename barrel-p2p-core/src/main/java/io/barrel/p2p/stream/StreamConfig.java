@@ -1,6 +1,6 @@
 package io.barrel.p2p.stream;
 
-import io.barrel.p2p.error.Check;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.replica.PartConfig;
 import java.time.Duration;
 
@@ -59,8 +59,8 @@ public final class StreamConfig implements PartConfig {
          * @throws io.barrel.p2p.error.InvalidConfigurationException naming the property, its value and the range
          */
         public StreamConfig build() {
-            Check.range("stream.handler-threads", handlerThreads, 1, 10_000);
-            Check.range("stream.idle-timeout", idleTimeout, Duration.ofSeconds(1), Duration.ofDays(30));
+            ConfigChecks.range("stream.handler-threads", handlerThreads, 1, 10_000);
+            ConfigChecks.range("stream.idle-timeout", idleTimeout, Duration.ofSeconds(1), Duration.ofDays(30));
             return new StreamConfig(this);
         }
     }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.stream;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 
@@ -9,7 +9,7 @@ public class StreamException extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final int MOST = 2_000;
+    private static final int MAX_MESSAGE_LENGTH = 2_000;
 
     private final StreamFailure failure;
     private final transient NodeId node;
@@ -19,7 +19,7 @@ public class StreamException extends IOException {
 
     /** The failure of a stream to that node. */
     public StreamException(StreamFailure failure, NodeId node, String tag, int code, long confirmedBytes, String text) {
-        super(ShownText.of(text, MOST));
+        super(LogSafeText.of(text, MAX_MESSAGE_LENGTH));
         this.failure = failure;
         this.node = node;
         this.tag = tag;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.stream;
 
-import io.barrel.p2p.messaging.Addresses;
+import io.barrel.p2p.internal.protocol.rpc.MessageChecks;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -89,8 +89,8 @@ public final class StreamOptions {
          * @throws IllegalArgumentException naming the value that is out of bounds
          */
         public StreamOptions build() {
-            Addresses.requireTimeout(openTimeout);
-            Addresses.requireContext(context);
+            MessageChecks.requireTimeout(openTimeout);
+            MessageChecks.requireContext(context);
             require("idle timeout", idleTimeout, Duration.ofDays(30));
             require("lifetime", lifetime, Duration.ofDays(365));
             return new StreamOptions(this);

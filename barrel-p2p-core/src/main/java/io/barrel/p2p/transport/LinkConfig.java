@@ -1,7 +1,9 @@
 package io.barrel.p2p.transport;
 
-import io.barrel.p2p.error.DurationText;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.InternalApi;
+import io.barrel.p2p.internal.base.error.DurationText;
+import io.barrel.p2p.internal.io.link.LinkTable;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -41,14 +43,19 @@ public record LinkConfig(Duration idleTimeout, @Nullable Duration redialBound, D
         }
     }
 
-    /** How long the redial of a link with that round-trip time may take, in milliseconds. */
-    long redialBoundMillis(long rttNanos) {
+    /**
+     * How long the redial of a link with that round-trip time may take, in milliseconds.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public long redialBoundMillis(long rttNanos) {
         if (redialBound != null) {
             return redialBound.toMillis();
         }
         // A link that was busy or new when it was measured may report seconds.
         long bound = RTTS_PER_REDIAL * TimeUnit.NANOSECONDS.toMillis(rttNanos);
-        return Math.max(MIN_REDIAL_BOUND, Math.min(LinkTable.DIAL_BOUND, bound));
+        return Math.max(MIN_REDIAL_BOUND, Math.min(LinkTable.DIAL_TIMEOUT_MILLIS, bound));
     }
 
     /** A builder that starts from the {@linkplain #DEFAULT defaults}. */

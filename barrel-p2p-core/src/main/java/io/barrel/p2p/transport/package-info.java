@@ -1,4 +1,4 @@
-/** The transport as the rest of the node sees it: links to authenticated peers, without Netty. */
+/** The configuration and statistics of connections. */
 @NullMarked
 package io.barrel.p2p.transport;
 

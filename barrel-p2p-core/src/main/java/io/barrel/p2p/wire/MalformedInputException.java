@@ -1,6 +1,6 @@
 package io.barrel.p2p.wire;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 
 /**
  * A value from outside (wire, disk, configuration, a user) does not have the required form; the message names it, on
@@ -10,13 +10,13 @@ public final class MalformedInputException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
 
-    private static final int MOST = 2_000;
+    private static final int MAX_MESSAGE_LENGTH = 2_000;
 
     public MalformedInputException(String message) {
-        super(ShownText.of(message, MOST));
+        super(LogSafeText.of(message, MAX_MESSAGE_LENGTH));
     }
 
     public MalformedInputException(String message, Throwable cause) {
-        super(ShownText.of(message, MOST), cause);
+        super(LogSafeText.of(message, MAX_MESSAGE_LENGTH), cause);
     }
 }

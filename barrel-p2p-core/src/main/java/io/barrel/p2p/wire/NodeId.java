@@ -1,6 +1,6 @@
 package io.barrel.p2p.wire;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -112,6 +112,6 @@ public record NodeId(String value) implements Comparable<NodeId> {
     }
 
     private static String printable(String value) {
-        return ShownText.of(value, SHOWN);
+        return LogSafeText.of(value, SHOWN);
     }
 }

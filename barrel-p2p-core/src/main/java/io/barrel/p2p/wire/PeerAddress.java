@@ -1,6 +1,6 @@
 package io.barrel.p2p.wire;
 
-import io.barrel.p2p.text.ShownText;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import java.util.regex.Pattern;
 
 /**
@@ -62,7 +62,7 @@ public record PeerAddress(String host, int port) {
     }
 
     private static String shown(String text) {
-        return ShownText.of(text, 80);
+        return LogSafeText.of(text, 80);
     }
 
     @Override

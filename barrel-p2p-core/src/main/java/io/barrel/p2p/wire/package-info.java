@@ -1,4 +1,4 @@
-/** What nodes send each other and how large it may be: names, addresses, frames, limits and the session message. */
+/** Names and addresses of nodes, and how they are authenticated. */
 @NullMarked
 package io.barrel.p2p.wire;
 

@@ -38,7 +38,7 @@ class DispatchTests {
         SealedTypes types = new SealedTypes(sources);
         List<String> found = new ArrayList<>();
         for (CompilationUnitTree source : sources) {
-            found.addAll(Dispatches.withoutEnd(
+            found.addAll(NonExhaustiveDispatchFinder.findNonExhaustive(
                     source,
                     types,
                     place -> source.getLineMap().getLineNumber(positions.getStartPosition(source, place))));
@@ -70,7 +70,7 @@ class DispatchTests {
                 "switch (i) { case 1: if (shape instanceof Dot) { a(); } else if (shape instanceof Line) { b(); } }",
                 "shapes.forEach(each -> { if (each instanceof Dot) { a(); } else if (each instanceof Line) { b(); } });"
             })
-    void dispatchWithoutEndIsFound(String statements) throws IOException {
+    void nonExhaustiveDispatchIsFound(String statements) throws IOException {
         assertThat(withoutEnd(List.of(new Source(statements))))
                 .singleElement()
                 .asString()
@@ -91,7 +91,7 @@ class DispatchTests {
                 "if (shape instanceof Dot) { return; } if (shape instanceof Line) { return; } others.accept(shape);",
                 "if (any instanceof Dot) { a(); } else if (any instanceof Line) { b(); }"
             })
-    void otherQuestionsAreNot(String statements) throws IOException {
+    void otherTypeTestsAreNotReported(String statements) throws IOException {
         assertThat(withoutEnd(List.of(new Source(statements)))).isEmpty();
     }
 

@@ -41,7 +41,7 @@ class FuzzResultTests {
     }
 
     @Test
-    void findingIsTold() {
+    void findingIsReported() {
         FuzzResult result = FuzzResult.of(TARGET, 77, """
                 == Java Exception: java.lang.IllegalStateException: the word was said
                 \tat io.barrel.p2p.fuzz.Defective.breaksOnItsWord(Defective.java:12)

@@ -1,5 +1,7 @@
 package io.barrel.p2p.security;
 
+import io.barrel.p2p.internal.protocol.handshake.HandshakeTestNode;
+import io.barrel.p2p.internal.protocol.handshake.PinChange;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A trust store without a disk. */
-final class MemoryTrustStore implements TrustStore {
+public final class MemoryTrustStore implements TrustStore {
 
     private final Map<NodeId, Pin> pins = new LinkedHashMap<>();
-    final List<NodeId> seen = new ArrayList<>();
+    public final List<NodeId> seen = new ArrayList<>();
 
     @Override
     public Optional<Pin> find(NodeId node) {
@@ -26,12 +28,12 @@ final class MemoryTrustStore implements TrustStore {
 
     @Override
     public Pin pin(NodeId node, PublicKey publicKey, Pin.Source source) {
-        Pin pin = new Pin(node, publicKey, Instant.ofEpochMilli(TestNode.NOW), null, source);
+        Pin pin = new Pin(node, publicKey, Instant.ofEpochMilli(HandshakeTestNode.NOW), null, source);
         pins.put(node, pin);
         return pin;
     }
 
-    void apply(PinChange change) {
+    public void apply(PinChange change) {
         Pin old = pins.get(change.node());
         if (old != null && old.publicKey().equals(change.publicKey())) {
             pins.put(change.node(), old.followedUpTo(change.followed()));
@@ -40,7 +42,7 @@ final class MemoryTrustStore implements TrustStore {
         Pin pin = new Pin(
                 change.node(),
                 change.publicKey(),
-                Instant.ofEpochMilli(TestNode.NOW),
+                Instant.ofEpochMilli(HandshakeTestNode.NOW),
                 null,
                 old == null ? Pin.Source.TOFU : Pin.Source.SUCCESSION,
                 old == null ? List.of() : List.of(old.publicKey().fingerprint()),

@@ -3,6 +3,8 @@ package io.barrel.p2p.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.internal.protocol.handshake.Fingerprint;
+import io.barrel.p2p.internal.protocol.handshake.Pem;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;

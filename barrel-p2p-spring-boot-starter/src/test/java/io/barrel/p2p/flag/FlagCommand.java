@@ -1,12 +1,12 @@
 package io.barrel.p2p.flag;
 
-import io.barrel.p2p.replica.Command;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
 
 /** This node raises a flag, or lowers it. */
-record FlagCommand(String flag, boolean up) implements Command {
+record FlagCommand(String flag, boolean up) implements StateCommand {
 
     @Override
-    public String part() {
+    public String stateName() {
         return FlagPart.NAME;
     }
 }

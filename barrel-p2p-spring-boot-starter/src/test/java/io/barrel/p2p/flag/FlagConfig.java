@@ -1,6 +1,6 @@
 package io.barrel.p2p.flag;
 
-import io.barrel.p2p.error.Check;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.replica.PartConfig;
 
 /** Options of the flags. Made by {@link #builder()}. */
@@ -12,7 +12,7 @@ public final class FlagConfig implements PartConfig {
     private final int maxRaised;
 
     private FlagConfig(int maxRaised) {
-        Check.range("flag.max-raised", maxRaised, 1, 10_000);
+        ConfigChecks.range("flag.max-raised", maxRaised, 1, 10_000);
         this.maxRaised = maxRaised;
     }
 

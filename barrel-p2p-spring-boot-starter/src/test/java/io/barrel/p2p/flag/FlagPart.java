@@ -1,15 +1,15 @@
 package io.barrel.p2p.flag;
 
-import io.barrel.p2p.clock.HybridClock;
-import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.Command;
-import io.barrel.p2p.replica.LwwPart;
-import io.barrel.p2p.replica.PartOutput;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.LwwState;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
-import io.barrel.p2p.replica.ReplicaEnvelope;
-import io.barrel.p2p.replica.ReplicaTimer;
-import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The flags of the cluster as one node holds them: a key for each that is up, without a value. */
-public final class FlagPart extends LwwPart {
+public final class FlagPart extends LwwState {
 
     /** Its name as a part of a node. */
     public static final String NAME = "barrel_p2p:flags";
@@ -27,7 +27,7 @@ public final class FlagPart extends LwwPart {
     private final NodeId self;
     private final Map<ByteString, NodeId> raised = new ConcurrentHashMap<>();
 
-    /** No flags; the rest is as for {@link LwwPart}. */
+    /** No flags; the rest is as for {@link LwwState}. */
     public FlagPart(
             FlagConfig config,
             ReplicaConfig replica,
@@ -41,23 +41,23 @@ public final class FlagPart extends LwwPart {
     }
 
     @Override
-    protected Answer carryOut(Command command, long now) {
+    protected CommandResult apply(StateCommand command, long now) {
         FlagCommand change = (FlagCommand) command;
         ByteString flag = ByteString.copyFromUtf8(change.flag());
         if (!change.up()) {
             return write(flag, null, now);
         }
         if (raised.containsKey(flag)) {
-            return Answer.DONE;
+            return CommandResult.DONE;
         }
         if (raised.values().stream().filter(self::equals).count() >= config.maxRaised()) {
-            return Answer.full("this node has raised " + config.maxRaised() + " flags, and may raise no more");
+            return CommandResult.full("this node has raised " + config.maxRaised() + " flags, and may raise no more");
         }
         return write(flag, ByteString.EMPTY, now);
     }
 
     @Override
-    protected void written(ByteString flag, @Nullable ByteString value, NodeId writer) {
+    protected void onWritten(ByteString flag, @Nullable ByteString value, NodeId writer) {
         if (value == null) {
             raised.remove(flag);
         } else if (raised.put(flag, writer) == null) {

@@ -1,9 +1,9 @@
 package io.barrel.p2p.flag;
 
-import io.barrel.p2p.capability.Capability;
-import io.barrel.p2p.error.NotRunning;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.PartPort;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /** The flags of a node that may be started and stopped. Any thread. */
 public final class FlagsClient implements Flags, Capability {
 
-    private final Supplier<? extends Optional<? extends PartPort>> running;
+    private final Supplier<? extends Optional<? extends StateGateway>> running;
     private final NotRunning notRunning;
 
     /**
@@ -23,7 +23,7 @@ public final class FlagsClient implements Flags, Capability {
      *
      * @param running empty while none does
      */
-    public FlagsClient(Supplier<? extends Optional<? extends PartPort>> running, NotRunning notRunning) {
+    public FlagsClient(Supplier<? extends Optional<? extends StateGateway>> running, NotRunning notRunning) {
         this.running = running;
         this.notRunning = notRunning;
     }
@@ -39,12 +39,12 @@ public final class FlagsClient implements Flags, Capability {
     }
 
     private CompletionStage<Void> tell(String what, FlagCommand command) {
-        PartPort node = running.get().orElse(null);
+        StateGateway node = running.get().orElse(null);
         if (node == null) {
-            return CompletableFuture.failedFuture(new IllegalStateException(notRunning.cannot(what)));
+            return CompletableFuture.failedFuture(new IllegalStateException(notRunning.message(what)));
         }
-        return node.tell(command).thenAccept(answer -> {
-            if (answer.outcome() != Answer.Outcome.DONE) {
+        return node.submit(command).thenAccept(answer -> {
+            if (answer.outcome() != CommandResult.Outcome.DONE) {
                 throw new IllegalStateException("Cannot " + what + ": " + answer.detail());
             }
         });
@@ -53,7 +53,7 @@ public final class FlagsClient implements Flags, Capability {
     @Override
     public List<String> raised() {
         return running.get()
-                .map(node -> node.part(FlagPart.NAME, FlagPart.class).raised())
+                .map(node -> node.state(FlagPart.NAME, FlagPart.class).raised())
                 .orElse(List.of());
     }
 

@@ -2,8 +2,8 @@ package io.barrel.p2p.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;

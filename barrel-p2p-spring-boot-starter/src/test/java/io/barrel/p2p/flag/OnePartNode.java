@@ -1,19 +1,19 @@
 package io.barrel.p2p.flag;
 
-import io.barrel.p2p.clock.HybridClock;
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.Command;
-import io.barrel.p2p.replica.PartInput;
-import io.barrel.p2p.replica.PartOutput;
-import io.barrel.p2p.replica.PartPort;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.replica.ReplicaConfig;
-import io.barrel.p2p.replica.ReplicaEnvelope;
-import io.barrel.p2p.replica.ReplicaInput;
-import io.barrel.p2p.replica.ReplicaOutput;
-import io.barrel.p2p.replica.ReplicaTimer;
-import io.barrel.p2p.replica.ReplicatedPart;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.time.Duration;
@@ -24,13 +24,13 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** As much of a node as flags need. What it does is done when a call returns. */
-public final class OnePartNode implements PartPort, Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> {
+public final class OnePartNode implements StateGateway, Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> {
 
     private final NodeId self;
     private final FlagPart part;
     private final Consumer<? super NodeEvent> listener;
     private final List<OnePartNode> others = new ArrayList<>();
-    private Answer answer = Answer.DONE;
+    private CommandResult answer = CommandResult.DONE;
 
     /** A node that is alone. */
     public OnePartNode(NodeId self, FlagConfig config, Consumer<? super NodeEvent> listener) {
@@ -88,13 +88,13 @@ public final class OnePartNode implements PartPort, Effects<ReplicaEnvelope, Rep
     }
 
     @Override
-    public synchronized CompletableFuture<Answer> tell(Command command) {
-        part.handle(new PartInput.Told(command), 0);
+    public synchronized CompletableFuture<CommandResult> submit(StateCommand command) {
+        part.handle(new StateInput.Execute(command), 0);
         return CompletableFuture.completedFuture(answer);
     }
 
     @Override
-    public <P extends ReplicatedPart> P part(String name, Class<P> type) {
+    public <P extends ReplicatedState> P state(String name, Class<P> type) {
         return type.cast(part);
     }
 }

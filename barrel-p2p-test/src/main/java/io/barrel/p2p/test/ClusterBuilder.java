@@ -32,7 +32,7 @@ public final class ClusterBuilder {
      * Creates a builder for nodes that join the node of an application. While they are cut off, they look for it every
      * second.
      */
-    static ClusterBuilder beside(BarrelP2pConfig application) {
+    static ClusterBuilder forPeersOf(BarrelP2pConfig application) {
         AuthConfig auth = AuthConfig.builder()
                 .enabled(application.auth().enabled())
                 .cookie(application.auth().cookie())

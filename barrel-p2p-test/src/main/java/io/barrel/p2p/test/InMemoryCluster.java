@@ -2,9 +2,9 @@ package io.barrel.p2p.test;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.engine.NodeRuntime;
-import io.barrel.p2p.test.memory.MemoryHost;
-import io.barrel.p2p.test.memory.MemoryNetwork;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.test.internal.memory.MemoryHost;
+import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.PeerAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,22 +23,22 @@ public final class InMemoryCluster extends TestCluster {
     private static final int PORT = 9_100;
 
     private final MemoryNetwork network;
-    private int places;
+    private int hostCount;
 
-    private InMemoryCluster(ClusterBuilder built) {
-        super(built);
-        network = new MemoryNetwork(built.seed());
+    private InMemoryCluster(ClusterBuilder settings) {
+        super(settings);
+        network = new MemoryNetwork(settings.seed());
     }
 
-    static InMemoryCluster start(ClusterBuilder built) {
-        InMemoryCluster cluster = new InMemoryCluster(built);
-        cluster.begin();
+    static InMemoryCluster start(ClusterBuilder settings) {
+        InMemoryCluster cluster = new InMemoryCluster(settings);
+        cluster.startNodes();
         return cluster;
     }
 
     static InMemoryCluster startAround(BarrelP2pConfig application) {
-        InMemoryCluster cluster = new InMemoryCluster(ClusterBuilder.beside(application));
-        cluster.seat(application);
+        InMemoryCluster cluster = new InMemoryCluster(ClusterBuilder.forPeersOf(application));
+        cluster.addApplicationNode(application);
         return cluster;
     }
 
@@ -81,7 +81,7 @@ public final class InMemoryCluster extends TestCluster {
      * @param ahead how far it is ahead of {@link #clock}; if negative, it is behind
      */
     public void clock(TestNode node, Duration ahead) {
-        ((Seat) node.place()).host().clockAhead(ahead);
+        ((InMemoryHost) node.host()).host().clockAhead(ahead);
     }
 
     /**
@@ -94,38 +94,38 @@ public final class InMemoryCluster extends TestCluster {
 
     @Override
     boolean waitFor(BooleanSupplier condition, Duration atMost) {
-        return new CalmTime(network.time(), nodes()).pass(condition, atMost);
+        return new IdleTimeSkipper(network.time(), nodes()).advanceUntil(condition, atMost);
     }
 
     @Override
-    Place newPlace() {
-        int number = ++places;
-        return new Seat(network.host(new PeerAddress("10.0." + number / 256 + "." + number % 256, PORT)));
+    TestHost newHost() {
+        int number = ++hostCount;
+        return new InMemoryHost(network.host(new PeerAddress("10.0." + number / 256 + "." + number % 256, PORT)));
     }
 
     @Override
-    void cut(Place from, Place to) {
-        network.cut(((Seat) from).host(), ((Seat) to).host());
+    void cut(TestHost from, TestHost to) {
+        network.cut(((InMemoryHost) from).host(), ((InMemoryHost) to).host());
     }
 
     @Override
-    void lose(double share) {
+    void setLoss(double share) {
         network.loss(share);
     }
 
     @Override
-    void mend() {
+    void healNetwork() {
         network.heal();
     }
 
     @Override
-    void vacate(Place place) {}
+    void releaseHost(TestHost testHost) {}
 
     @Override
-    void closeGround() {}
+    void closeNetwork() {}
 
     /** A host in memory. */
-    private record Seat(MemoryHost host) implements Place {
+    private record InMemoryHost(MemoryHost host) implements TestHost {
 
         @Override
         public PeerAddress address() {

@@ -24,32 +24,32 @@ public final class QuicCluster extends TestCluster {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final long start = System.nanoTime();
-    private final List<QuicSeat> seats = new ArrayList<>();
+    private final List<QuicHost> hosts = new ArrayList<>();
     private final Set<Cut> cuts = new HashSet<>();
     private double loss;
 
     /** One direction between two nodes. */
-    private record Cut(QuicSeat from, QuicSeat to) {}
+    private record Cut(QuicHost from, QuicHost to) {}
 
-    private QuicCluster(ClusterBuilder built) {
-        super(built);
+    private QuicCluster(ClusterBuilder settings) {
+        super(settings);
     }
 
-    static QuicCluster start(ClusterBuilder built) {
-        QuicCluster cluster = new QuicCluster(built);
-        cluster.begin();
+    static QuicCluster start(ClusterBuilder settings) {
+        QuicCluster cluster = new QuicCluster(settings);
+        cluster.startNodes();
         return cluster;
     }
 
     static QuicCluster startAround(BarrelP2pConfig application) {
-        QuicCluster cluster = new QuicCluster(ClusterBuilder.beside(application));
-        cluster.seat(application);
+        QuicCluster cluster = new QuicCluster(ClusterBuilder.forPeersOf(application));
+        cluster.addApplicationNode(application);
         return cluster;
     }
 
     /** The proxy of a node, for delay, jitter, reordering, NAT rebinding and counts. */
     public UdpFaultProxy proxy(TestNode node) {
-        return ((QuicSeat) node.place()).proxy();
+        return ((QuicHost) node.host()).proxy();
     }
 
     @Override
@@ -70,54 +70,54 @@ public final class QuicCluster extends TestCluster {
     }
 
     @Override
-    Place newPlace() {
-        QuicSeat seat = new QuicSeat(seed() + seats.size(), this::apply);
-        seats.add(seat);
-        lose(loss);
-        return seat;
+    TestHost newHost() {
+        QuicHost host = new QuicHost(seed() + hosts.size(), this::apply);
+        hosts.add(host);
+        setLoss(loss);
+        return host;
     }
 
     @Override
-    void cut(Place from, Place to) {
-        cuts.add(new Cut((QuicSeat) from, (QuicSeat) to));
+    void cut(TestHost from, TestHost to) {
+        cuts.add(new Cut((QuicHost) from, (QuicHost) to));
         apply();
     }
 
     @Override
-    void lose(double share) {
+    void setLoss(double share) {
         loss = share;
-        for (QuicSeat seat : seats) {
+        for (QuicHost host : hosts) {
             for (Direction direction : Direction.values()) {
-                seat.proxy().faults(direction, UdpFaults.NONE.withLoss(share));
+                host.proxy().faults(direction, UdpFaults.NONE.withLoss(share));
             }
         }
     }
 
     @Override
-    void mend() {
+    void healNetwork() {
         cuts.clear();
         loss = 0;
-        seats.forEach(seat -> seat.proxy().heal());
+        hosts.forEach(host -> host.proxy().heal());
         apply();
     }
 
     @Override
-    void vacate(Place place) {
-        QuicSeat seat = (QuicSeat) place;
-        seats.remove(seat);
-        cuts.removeIf(cut -> cut.from() == seat || cut.to() == seat);
-        seat.proxy().close();
+    void releaseHost(TestHost testHost) {
+        QuicHost host = (QuicHost) testHost;
+        hosts.remove(host);
+        cuts.removeIf(cut -> cut.from() == host || cut.to() == host);
+        host.proxy().close();
     }
 
     @Override
-    void closeGround() {
-        seats.forEach(seat -> seat.proxy().close());
+    void closeNetwork() {
+        hosts.forEach(host -> host.proxy().close());
     }
 
     /** Tells each proxy which of its clients are cut off. */
     private void apply() {
-        for (QuicSeat server : seats) {
-            for (QuicSeat client : seats) {
+        for (QuicHost server : hosts) {
+            for (QuicHost client : hosts) {
                 InetSocketAddress socket = client.socket();
                 if (socket != null) {
                     block(server, socket, Direction.TO_TARGET, isCut(client, server));
@@ -127,11 +127,11 @@ public final class QuicCluster extends TestCluster {
         }
     }
 
-    private boolean isCut(QuicSeat from, QuicSeat to) {
+    private boolean isCut(QuicHost from, QuicHost to) {
         return from.isDead() || to.isDead() || cuts.contains(new Cut(from, to));
     }
 
-    private static void block(QuicSeat server, InetSocketAddress client, Direction direction, boolean blocked) {
+    private static void block(QuicHost server, InetSocketAddress client, Direction direction, boolean blocked) {
         if (blocked) {
             server.proxy().faults(client, direction, UdpFaults.BLOCKED);
         } else {

@@ -33,22 +33,22 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     public static final String COOKIE = "test-cluster";
 
     /** How long {@link #awaitConnected} waits on the cluster's clock. */
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(60);
 
     private static final int CONTACTS = 3;
 
     private static final NodeId APPLICATION = NodeId.of("app@test");
 
-    private final ClusterBuilder built;
+    private final ClusterBuilder settings;
     private final TestDirectories directories = TestDirectories.create();
-    private final EventLog log = new EventLog(this::now);
+    private final TestEventLog log = new TestEventLog(this::now);
     private final List<TestNode> nodes = new ArrayList<>();
     private final List<String> contacts = new ArrayList<>();
-    private final Faults faults = new Faults(this);
-    private int named;
+    private final NodeFaults faults = new NodeFaults(this);
+    private int nextIndex;
 
-    TestCluster(ClusterBuilder built) {
-        this.built = built;
+    TestCluster(ClusterBuilder settings) {
+        this.settings = settings;
     }
 
     /** A cluster of that many nodes under virtual time, with the seed of {@link ClusterBuilder#seed}. */
@@ -87,28 +87,28 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     }
 
     /** Creates the first node, which the application will start. */
-    final void seat(BarrelP2pConfig application) {
-        Place place = newPlace();
-        contacts.add(place.address().toString());
+    final void addApplicationNode(BarrelP2pConfig application) {
+        TestHost host = newHost();
+        contacts.add(host.address().toString());
         NodeId name = Objects.requireNonNullElse(application.nodeName(), APPLICATION);
         BarrelP2pConfig.Builder config = application.toBuilder().nodeName(name);
-        place.configure(config);
-        nodes.add(new TestNode(name, BarrelP2p.create(config.build(), place.runtime()), place, log));
+        host.configure(config);
+        nodes.add(new TestNode(name, BarrelP2p.create(config.build(), host.runtime()), host, log));
     }
 
     /** Starts the first nodes. Must be called once, when the subclass is complete. */
-    final void begin() {
+    final void startNodes() {
         try {
-            List<Place> places = new ArrayList<>();
-            for (int i = 0; i < built.nodes(); i++) {
-                Place place = newPlace();
-                places.add(place);
+            List<TestHost> hosts = new ArrayList<>();
+            for (int i = 0; i < settings.nodes(); i++) {
+                TestHost host = newHost();
+                hosts.add(host);
                 if (i < CONTACTS) {
-                    contacts.add(place.address().toString());
+                    contacts.add(host.address().toString());
                 }
             }
-            for (Place place : places) {
-                nodes.add(node(place));
+            for (TestHost host : hosts) {
+                nodes.add(node(host));
             }
             nodes.forEach(this::start);
         } catch (RuntimeException | Error e) {
@@ -117,32 +117,32 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         }
     }
 
-    abstract Place newPlace();
+    abstract TestHost newHost();
 
     /** The time since the cluster was created. */
     abstract Duration now();
 
-    abstract void cut(Place from, Place to);
+    abstract void cut(TestHost from, TestHost to);
 
-    abstract void mend();
+    abstract void healNetwork();
 
-    abstract void lose(double share);
+    abstract void setLoss(double share);
 
     /** The place is no longer needed. */
-    abstract void vacate(Place place);
+    abstract void releaseHost(TestHost host);
 
-    abstract void closeGround();
+    abstract void closeNetwork();
 
-    private TestNode node(Place place) {
-        int index = named++;
+    private TestNode node(TestHost host) {
+        int index = nextIndex++;
         NodeId name = NodeId.of("n" + (index + 1) + "@test");
         BarrelP2pConfig.Builder config = BarrelP2pConfig.builder()
                 .nodeName(name)
                 .dataDir(directories.of(name))
                 .contactNodes(contacts);
-        built.configure(config, index);
-        place.configure(config);
-        return new TestNode(name, BarrelP2p.create(config.build(), place.runtime()), place, log);
+        settings.configure(config, index);
+        host.configure(config);
+        return new TestNode(name, BarrelP2p.create(config.build(), host.runtime()), host, log);
     }
 
     private void start(TestNode node) {
@@ -152,7 +152,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** The seed of all randomness in this cluster. */
     public long seed() {
-        return built.seed();
+        return settings.seed();
     }
 
     /** The nodes, in the order of their names. */
@@ -177,7 +177,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** Starts another node. */
     public TestNode add() {
-        TestNode node = node(newPlace());
+        TestNode node = node(newHost());
         nodes.add(node);
         start(node);
         return node;
@@ -189,7 +189,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         nodes.remove(node);
         contacts.clear();
         nodes.stream().limit(CONTACTS).map(TestNode::contact).forEach(contacts::add);
-        vacate(node.place());
+        releaseHost(node.host());
         directories.delete(node.name());
     }
 
@@ -209,11 +209,11 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** Waits until {@link #isConnected}, for at most a minute on the cluster's clock. */
     public final void awaitConnected() {
-        await(paced(this::isConnected), PATIENCE);
+        await(throttled(this::isConnected), CONNECT_TIMEOUT);
     }
 
     /** Checks the condition only every 50 ms of the cluster's time, because it involves all nodes. */
-    private BooleanSupplier paced(BooleanSupplier condition) {
+    private BooleanSupplier throttled(BooleanSupplier condition) {
         Duration[] next = {now()};
         return () -> {
             if (now().compareTo(next[0]) < 0) {
@@ -233,7 +233,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         Set<NodeId> inside = new HashSet<>();
         for (TestNode node : nodes) {
             inside.add(node.name());
-            if (node.runs()) {
+            if (node.isUp()) {
                 edges.put(node.name(), node.activePeers());
             }
         }
@@ -274,17 +274,17 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     /** Cuts off one direction: what the first node sends does not reach the second. */
     public void cut(TestNode from, TestNode to) {
-        cut(from.place(), to.place());
+        cut(from.host(), to.host());
     }
 
     /** Loses a share of all packets, 0 to 1, in both directions. */
     public void loss(double share) {
-        lose(share);
+        setLoss(share);
     }
 
     /** Ends partitions, cuts and loss. Paused and crashed nodes stay as they are. */
     public void heal() {
-        mend();
+        healNetwork();
     }
 
     /** Pauses the threads of a running node where they are, as SIGSTOP does. */
@@ -313,7 +313,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     /** Starts a stopped or crashed node again, with the same keys and pins; stops it first if it runs. */
     public void restart(TestNode node) {
         faults.stop(node);
-        node.place().revive();
+        node.host().revive();
         start(node);
     }
 
@@ -329,7 +329,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
             heal();
             nodes.forEach(faults::stop);
         } finally {
-            closeGround();
+            closeNetwork();
             directories.close();
         }
     }

@@ -13,8 +13,8 @@ public final class TestNode {
 
     private final NodeId name;
     private final BarrelP2p p2p;
-    private final Place place;
-    private final EventLog log;
+    private final TestHost host;
+    private final TestEventLog log;
     private State state = State.STOPPED;
 
     /** The state of a node. */
@@ -29,10 +29,10 @@ public final class TestNode {
         CRASHED
     }
 
-    TestNode(NodeId name, BarrelP2p p2p, Place place, EventLog log) {
+    TestNode(NodeId name, BarrelP2p p2p, TestHost host, TestEventLog log) {
         this.name = name;
         this.p2p = p2p;
-        this.place = place;
+        this.host = host;
         this.log = log;
         p2p.subscribe(NodeEvent.class, event -> log.add(name, event));
     }
@@ -58,7 +58,7 @@ public final class TestNode {
 
     /** Its address in the form of {@code contact-nodes}. */
     public String contact() {
-        return place.address().toString();
+        return host.address().toString();
     }
 
     /** The names of the peers in its current active view. */
@@ -81,15 +81,15 @@ public final class TestNode {
         return log.of(name, type);
     }
 
-    Place place() {
-        return place;
+    TestHost host() {
+        return host;
     }
 
     void state(State next) {
         state = next;
     }
 
-    boolean runs() {
+    boolean isUp() {
         State now = state();
         return now == State.RUNNING || now == State.PAUSED;
     }

@@ -1,11 +1,11 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.cache.EvictionReplica;
+import io.barrel.p2p.internal.state.eviction.EvictionReplica;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,18 +23,18 @@ class CacheSimTests {
     private static final String KEY = "apple";
 
     private final SimCluster cluster = cluster(28, NODES);
-    private final CacheWatch watch = watch(cluster, NODES);
+    private final CacheWorkload watch = watch(cluster, NODES);
 
     private static SimCluster cluster(long seed, int nodes) {
         return SimCluster.of(nodes)
                 .seed(seed)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofMinutes(1));
     }
 
-    private static CacheWatch watch(SimCluster cluster, int nodes) {
-        CacheWatch watch = new CacheWatch(cluster);
+    private static CacheWorkload watch(SimCluster cluster, int nodes) {
+        CacheWorkload watch = new CacheWorkload(cluster);
         for (int node = 0; node < nodes; node++) {
             watch.start(node);
         }
@@ -72,13 +72,13 @@ class CacheSimTests {
         cluster.up()
                 .forEach(node -> digests.add(cluster.protocols()
                         .machine(node)
-                        .part(EvictionReplica.NAME, EvictionReplica.class)
+                        .state(EvictionReplica.NAME, EvictionReplica.class)
                         .digest()));
         return digests;
     }
 
     @Test
-    void halvesThatWereApartBrieflyHearOfEachOthersEvictions() {
+    void evictionsCrossAShortPartitionAfterItHeals() {
         allRead();
         cluster.partition(range(0, 5)).settle(Duration.ofMinutes(1));
         watch.write(1, KEY);
@@ -92,7 +92,7 @@ class CacheSimTests {
 
     /** Nobody remembers the eviction any more when they meet. */
     @Test
-    void halvesThatWereApartForLongEmptyTheirCachesOnce() {
+    void longPartitionEmptiesCachesOnce() {
         allRead();
         cluster.partition(range(0, 5)).settle(Duration.ofMinutes(1));
         watch.write(1, KEY);
@@ -105,7 +105,7 @@ class CacheSimTests {
     }
 
     @Test
-    void nodeThatStoodStillForLongEmptiesItsCache() {
+    void longPauseEmptiesTheCache() {
         allRead();
         cluster.pause(node(4)).settle(Duration.ofSeconds(1));
         watch.write(1, KEY);
@@ -153,7 +153,7 @@ class CacheSimTests {
         int size = 6;
         SplittableRandom random = new SplittableRandom(seed);
         SimCluster cluster = cluster(seed, size).loss(random.nextInt(3) * 0.01);
-        CacheWatch watch = watch(cluster, size);
+        CacheWorkload watch = watch(cluster, size);
         Set<Integer> paused = new HashSet<>();
         boolean whole = true;
         for (int step = 0; step < 40; step++) {

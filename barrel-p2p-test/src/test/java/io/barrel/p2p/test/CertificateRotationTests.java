@@ -66,7 +66,7 @@ class CertificateRotationTests {
     }
 
     @Test
-    void everyLinkOfManyNodesThatRotateAtOnceIsMadeAnewThoughPacketsAreLost() {
+    void everyLinkIsRenewedWhenManyNodesRotateUnderPacketLoss() {
         try (InMemoryCluster cluster = TestCluster.builder(8).inMemory()) {
             cluster.awaitConnected();
             cluster.loss(0.05);

@@ -1,16 +1,16 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.any;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.any;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.claim.ClaimCommand;
-import io.barrel.p2p.claim.ClaimOptions;
-import io.barrel.p2p.claim.ClaimOptions.Placement;
 import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -23,13 +23,13 @@ class ClaimSimTests {
 
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(27)
-            .whole(SimSettings.DEFAULT)
+            .fullStack(SimSettings.DEFAULT)
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
-    private final SeatWatch watch = SeatWatch.of(cluster, "g");
+    private final SeatWorkload watch = SeatWorkload.of(cluster, "g");
 
     private void enterAll(ClaimOptions options) {
-        SeatWatch.nodes(NODES).forEach(node -> watch.enter(node, options));
+        SeatWorkload.nodes(NODES).forEach(node -> watch.enter(node, options));
     }
 
     private int holder() {
@@ -50,10 +50,10 @@ class ClaimSimTests {
     void clusterThatStartsAtOnceGrantsTheSeatOnce() {
         // With 77, a node loses its only neighbour while its claim settles, and another one claims the seat meanwhile.
         for (long seed : new long[] {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 77}) {
-            SimCluster fresh = SimCluster.of(NODES).seed(seed).whole(SimSettings.DEFAULT);
-            SeatWatch seats = SeatWatch.of(fresh, "g");
+            SimCluster fresh = SimCluster.of(NODES).seed(seed).fullStack(SimSettings.DEFAULT);
+            SeatWorkload seats = SeatWorkload.of(fresh, "g");
             fresh.startedAtOnceThrough(any(3)).contactsAre(all());
-            SeatWatch.nodes(NODES).forEach(node -> seats.enter(node, ELECTION));
+            SeatWorkload.nodes(NODES).forEach(node -> seats.enter(node, ELECTION));
             fresh.settle(Duration.ofSeconds(30));
             assertThat(seats.overlaps()).as("seed %s", seed).isEmpty();
             assertThat(seats.grants()).as("seed %s", seed).isEqualTo(1);
@@ -75,7 +75,7 @@ class ClaimSimTests {
     }
 
     @Test
-    void whoComesBackDoesNotTakeTheSeatAway() {
+    void returningNodeDoesNotTakeTheSeatAway() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3));
         int former = holder();
@@ -90,7 +90,7 @@ class ClaimSimTests {
     }
 
     @Test
-    void whoLeavesNamesItsHeirWhoBeginsAtOnce() {
+    void leavingNodeNamesASuccessorThatStartsAtOnce() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3));
         int former = holder();
@@ -118,7 +118,7 @@ class ClaimSimTests {
     }
 
     @Test
-    void whoStoodStillHasLostItsSeat() {
+    void pausedNodeLosesItsSeat() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3));
         int former = holder();
@@ -130,7 +130,7 @@ class ClaimSimTests {
     }
 
     @Test
-    void whoseClockIsWrongIsReplaced() {
+    void holderWithAWrongClockIsReplaced() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3));
         int former = holder();
@@ -143,18 +143,18 @@ class ClaimSimTests {
     }
 
     @Test
-    void whoResignsStaysAwayAndOthersGoOn() {
+    void resignedNodeAbstainsAndOthersTakeOver() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3));
         int former = holder();
-        watch.tell(former, new ClaimCommand.Resign("g", 60_000));
+        watch.submit(former, new ClaimCommand.Resign("g", 60_000));
         cluster.settle(Duration.ofMillis(500));
         assertThat(holder()).isNotEqualTo(former);
         assertThat(watch.overlaps()).isEmpty();
     }
 
     @Test
-    void candidateOfHigherPriorityIsGivenWayIfItWants() {
+    void candidateOfHigherPriorityPreemptsIfConfigured() {
         enterAll(ELECTION);
         cluster.settle(Duration.ofSeconds(3));
         int former = holder();
@@ -170,7 +170,7 @@ class ClaimSimTests {
 
     @Test
     void shardsAreSpreadAndMoveWithoutOverlap() {
-        SeatWatch.nodes(8).forEach(node -> watch.enter(node, SHARDS));
+        SeatWorkload.nodes(8).forEach(node -> watch.enter(node, SHARDS));
         cluster.settle(Duration.ofSeconds(30));
         watch.assertSettled(256);
         assertThat(watch.unevenness(256)).isLessThan(1.5);

@@ -1,7 +1,7 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import java.time.Duration;
 import java.util.SplittableRandom;
 
@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
  * A scenario of full nodes whose clocks are set wrong, one or all, and right again, at any time. In the end all are
  * right.
  */
-final class ClockScenario extends WholeScenario {
+final class ClockScenario extends FullStackScenario {
 
     private static final Duration[] OFFSETS = {
         Duration.ZERO,
@@ -21,11 +21,11 @@ final class ClockScenario extends WholeScenario {
     };
 
     ClockScenario(long seed) {
-        super(seed, new Laws());
+        super(seed, new Invariants());
     }
 
     /** What is from the future is refused, and that is right. */
-    private static final class Laws extends EventLaws {
+    private static final class Invariants extends EventInvariants {
 
         @Override
         public void refused(int node, NodeOutput.Refused refused) {
@@ -46,7 +46,7 @@ final class ClockScenario extends WholeScenario {
         int which = random.nextInt(OFFSETS.length);
         Duration ahead = random.nextInt(3) == 0 ? OFFSETS[which].negated() : OFFSETS[which];
         boolean all = random.nextInt(4) == 0;
-        tell(60, all ? -1 : one, Math.toIntExact(ahead.toSeconds()));
+        addToTrace(60, all ? -1 : one, Math.toIntExact(ahead.toSeconds()));
         for (int node = 0; node < size(); node++) {
             if (all || node == one) {
                 cluster().protocols().clock(node, ahead);
@@ -55,8 +55,8 @@ final class ClockScenario extends WholeScenario {
     }
 
     @Override
-    void mend() {
-        super.mend();
+    void heal() {
+        super.heal();
         for (int node = 0; node < size(); node++) {
             cluster().protocols().clock(node, Duration.ZERO);
         }

@@ -1,22 +1,22 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.clock.ClockNews;
-import io.barrel.p2p.clock.ClockNews.Subject;
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.ServiceDown;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.replica.MapCommand;
+import io.barrel.p2p.internal.base.clock.ClockSkewReport;
+import io.barrel.p2p.internal.base.clock.ClockSkewReport.Subject;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.MapCommand;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.service.ServiceCommand;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceInstance;
-import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,19 +37,19 @@ class ClockSimTests {
     private static final String MAP = "ledger";
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final Told told = new Told();
+    private final Recorder told = new Recorder();
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(5)
-            .whole(SimSettings.DEFAULT.withMaps(MAP))
+            .fullStack(SimSettings.DEFAULT.withMaps(MAP))
             .contactsAre(all());
 
-    private static final class Told implements SimProtocols.Listener {
+    private static final class Recorder implements SimProtocols.Listener {
 
-        private final Map<Integer, List<ClockNews>> clocks = new TreeMap<>();
+        private final Map<Integer, List<ClockSkewReport>> clocks = new TreeMap<>();
         private final List<NodeEvent> losses = new ArrayList<>();
 
         @Override
-        public void clocks(int node, ClockNews news) {
+        public void clocks(int node, ClockSkewReport news) {
             clocks.computeIfAbsent(node, key -> new ArrayList<>()).add(news);
         }
 
@@ -62,12 +62,12 @@ class ClockSimTests {
 
         private List<Subject> subjects(int node) {
             return clocks.getOrDefault(node, List.of()).stream()
-                    .map(ClockNews::subject)
+                    .map(ClockSkewReport::subject)
                     .toList();
         }
 
-        private ClockNews last(int node) {
-            List<ClockNews> all = clocks.getOrDefault(node, List.of());
+        private ClockSkewReport last(int node) {
+            List<ClockSkewReport> all = clocks.getOrDefault(node, List.of());
             return all.get(all.size() - 1);
         }
     }
@@ -93,11 +93,11 @@ class ClockSimTests {
     /** Each says something that all are to know. */
     private void speak(String what) {
         for (int node : cluster.up()) {
-            cluster.protocols().inject(node, new NodeInput.Told(new ServiceCommand.Offer(what, Map.of())));
+            cluster.protocols().inject(node, new NodeInput.Execute(new ServiceCommand.Offer(what, Map.of())));
             cluster.protocols()
                     .inject(
                             node,
-                            new NodeInput.Told(new MapCommand(
+                            new NodeInput.Execute(new MapCommand(
                                     MAP,
                                     ByteString.copyFromUtf8(what + node),
                                     ByteString.copyFromUtf8(what + " of " + node))));
@@ -152,13 +152,13 @@ class ClockSimTests {
         cluster.start(all());
         cluster.settle(Duration.ofMinutes(10));
         assertThat(told.subjects(3)).containsOnly(Subject.SELF).hasSizeBetween(2, 5);
-        assertThat(told.last(3).verdict().ownAhead()).isBetween(3_599_000L, 3_601_000L);
+        assertThat(told.last(3).comparison().localAhead()).isBetween(3_599_000L, 3_601_000L);
         assertThat(told.subjects(0)).containsOnly(Subject.OTHERS).hasSizeBetween(2, 5);
         assertThat(told.last(0).nodes()).containsExactly(name(3));
         clock(Duration.ZERO, 3);
         seconds(60);
         for (int node = 0; node < NODES; node++) {
-            assertThat(told.last(node).right()).as("n%d", node).isTrue();
+            assertThat(told.last(node).recovered()).as("n%d", node).isTrue();
         }
     }
 
@@ -216,11 +216,11 @@ class ClockSimTests {
         clock(Duration.ZERO, 2);
         cluster.settle(Duration.ofMinutes(2));
         agree("before", "meanwhile");
-        assertThat(told.last(2).right()).isTrue();
+        assertThat(told.last(2).recovered()).isTrue();
     }
 
     @Test
-    void whatWasSaidWhileTheClockWasAheadIsSaidAnew() {
+    void entriesWrittenWhileTheClockWasAheadAreRepublished() {
         cluster.start(all());
         seconds(60);
         clock(HOUR, 2);

@@ -13,8 +13,8 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.AuthStatus;
 import io.barrel.p2p.security.Cookie;
-import io.barrel.p2p.test.memory.MemoryHost;
-import io.barrel.p2p.test.memory.MemoryNetwork;
+import io.barrel.p2p.test.internal.memory.MemoryHost;
+import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ class CookieChangeSimTests {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
-    void clusterStaysWholeAndNobodyIsToldOfARefusal(long seed) {
+    void clusterStaysConnectedAndNoRefusalIsReported(long seed) {
         MemoryNetwork network = new MemoryNetwork(seed);
         for (int i = 0; i < NODES; i++) {
             hosts.put("n" + i, network.host(new PeerAddress("10.0.0." + (i + 1), 9100)));

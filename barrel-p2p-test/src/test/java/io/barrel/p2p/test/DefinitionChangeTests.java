@@ -1,14 +1,14 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.test.WorkingNodes.Run;
+import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +22,7 @@ class DefinitionChangeTests {
 
     private static final Reminder EACH_MINUTE = Reminder.every(Duration.ofMinutes(1));
 
-    private final WorkingNodes nodes = new WorkingNodes(2);
+    private final BlockingJobNodes nodes = new BlockingJobNodes(2);
 
     @AfterEach
     void close() {
@@ -43,15 +43,15 @@ class DefinitionChangeTests {
     @EnumSource(Missed.class)
     void ticksOfTheFormerRecurrenceRunOrAreCountedAfterAStopAndAnUpdate(Missed missed) {
         have(0, 2, missed, Duration.ZERO);
-        nodes.pass(10);
+        nodes.advance(10);
         nodes.stop(0);
         long last = nodes.lastRun().tick();
         nodes.runs.clear();
-        nodes.pass(40);
+        nodes.advance(40);
 
         long changed = nodes.wall(1);
         have(1, 3_600, missed, Duration.ZERO);
-        nodes.pass(10);
+        nodes.advance(10);
 
         assertThat(nodes.runs).isNotEmpty().allMatch(run -> run.tick() <= changed + 1);
         assertThat(nodes.runs.size() + nodes.at(1).job().missed()).isEqualTo((changed + 1 - last) / 2_000);
@@ -61,10 +61,10 @@ class DefinitionChangeTests {
     void ticksDuringARunThatOutlastsTheUpdateAreCounted() {
         have(0, 2, Missed.ONCE, Duration.ofSeconds(30));
         nodes.until(() -> !nodes.runs.isEmpty());
-        nodes.pass(21);
+        nodes.advance(21);
 
         have(1, 3_600, Missed.ONCE, Duration.ZERO);
-        nodes.pass(15);
+        nodes.advance(15);
 
         assertThat(nodes.runs).hasSize(2);
         assertThat(nodes.lastRun().tick() - nodes.runs.get(0).tick()).isEqualTo(20_000);
@@ -74,11 +74,11 @@ class DefinitionChangeTests {
     @Test
     void newRecurrenceDoesNotReachBack() {
         have(0, 3_600, Missed.ALL, Duration.ZERO);
-        nodes.pass(30);
+        nodes.advance(30);
         long changed = nodes.wall(1);
 
         have(1, 2, Missed.ALL, Duration.ZERO);
-        nodes.pass(10);
+        nodes.advance(10);
 
         assertThat(nodes.runs).hasSizeBetween(4, 5).allMatch(run -> run.tick() > changed);
     }
@@ -86,9 +86,9 @@ class DefinitionChangeTests {
     @Test
     void formerDefinitionIsBackWithinSecondsOfARollback() {
         have(0, 2, Missed.ONCE, Duration.ZERO);
-        nodes.pass(10);
+        nodes.advance(10);
         have(1, 1, Missed.ONCE, Duration.ZERO);
-        nodes.pass(12);
+        nodes.advance(12);
         nodes.stop(1);
         Run last = nodes.lastRun();
         nodes.runs.clear();
@@ -106,11 +106,11 @@ class DefinitionChangeTests {
     @EnumSource(Missed.class)
     void releaseThatDiesBeforeItsFirstTickTakesNoTickAlong(Missed missed) {
         have(0, 2, missed, Duration.ZERO);
-        nodes.pass(10);
+        nodes.advance(10);
         have(1, 86_400, missed, Duration.ZERO);
-        nodes.pass(12);
+        nodes.advance(12);
         nodes.cluster.crash(node(1));
-        nodes.pass(30);
+        nodes.advance(30);
 
         assertThat(nodes.runs).extracting(Run::tick).doesNotHaveDuplicates();
         assertThat(nodes.runs.size() + nodes.at(0).job().missed())
@@ -129,16 +129,16 @@ class DefinitionChangeTests {
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
         nodes.until(() -> !nodes.runs.isEmpty());
         long first = nodes.lastRun().tick();
-        nodes.pass(2);
+        nodes.advance(2);
         nodes.cluster.crash(all());
-        nodes.pass(65);
+        nodes.advance(65);
         nodes.start(0);
         nodes.start(1);
-        nodes.pass(synchronizedFirst ? 10 : 0);
+        nodes.advance(synchronizedFirst ? 10 : 0);
 
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
         handle(0);
-        nodes.pass(30);
+        nodes.advance(30);
 
         assertThat(nodes.runs).extracting(Run::tick).containsExactly(first, first + 60_000);
     }
@@ -154,7 +154,7 @@ class DefinitionChangeTests {
         assertThat(nodes.start(1).reminders.list("topic")).isEmpty();
         nodes.await(nodes.at(1).reminders.schedule("topic", "r", EACH_MINUTE));
         handle(1);
-        nodes.pass(30);
+        nodes.advance(30);
 
         assertThat(nodes.runs).extracting(Run::tick).containsExactly(first);
     }
@@ -164,12 +164,12 @@ class DefinitionChangeTests {
         Reminder all = Reminder.every(Duration.ofSeconds(5)).missed(Missed.ALL);
         handle(0);
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", all));
-        nodes.pass(12);
+        nodes.advance(12);
         nodes.cluster.crash(node(1));
-        nodes.pass(30);
+        nodes.advance(30);
 
         nodes.await(nodes.start(1).reminders.schedule("topic", "r", all));
-        nodes.pass(30);
+        nodes.advance(30);
 
         List<Long> ticks = nodes.runs.stream().map(Run::tick).toList();
         assertThat(ticks).doesNotHaveDuplicates().isSorted();
@@ -179,9 +179,9 @@ class DefinitionChangeTests {
     @Test
     void nodeThatMissedACancellationDoesNotBringTheFormerTimesBack() {
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
-        nodes.pass(2);
+        nodes.advance(2);
         nodes.cluster.crash(node(1));
-        nodes.pass(35);
+        nodes.advance(35);
         long again = nodes.wall(0);
         nodes.await(nodes.at(0).reminders.cancel("topic", "r"));
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", EACH_MINUTE));
@@ -194,18 +194,18 @@ class DefinitionChangeTests {
     }
 
     @Test
-    void reminderBeginsAnewAfterACancellationOrWithAnotherRecurrence() {
+    void reminderIsResetByACancellationOrAnotherRecurrence() {
         for (String name : List.of("cancelled", "changed")) {
             nodes.await(nodes.at(0).reminders.schedule("topic", name, EACH_MINUTE));
         }
-        nodes.pass(70);
+        nodes.advance(70);
         long again = nodes.wall(0);
 
         nodes.await(nodes.at(0).reminders.cancel("topic", "cancelled"));
         nodes.await(nodes.at(0).reminders.schedule("topic", "cancelled", EACH_MINUTE));
         nodes.await(nodes.at(0).reminders.schedule("topic", "changed", Reminder.every(Duration.ofSeconds(30))));
         handle(1);
-        nodes.pass(65);
+        nodes.advance(65);
 
         assertThat(nodes.runs).hasSizeGreaterThan(2).allMatch(run -> run.tick() > again);
     }

@@ -2,18 +2,18 @@ package io.barrel.p2p.test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barrel.p2p.error.NotRunning;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.map.MapsClient;
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.map.MapFormat;
-import io.barrel.p2p.map.MapsClient;
 import io.barrel.p2p.map.ReplicatedMap;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.Command;
-import io.barrel.p2p.replica.PartNotice;
-import io.barrel.p2p.replica.SyncView;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.schedule.RemindersClient;
-import io.barrel.p2p.test.Change.EntryName;
+import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
 import java.util.IdentityHashMap;
 import java.util.Objects;
@@ -31,8 +31,8 @@ final class DeployedApplication extends SimApplication {
     private static final NotRunning NOT_RUNNING = new NotRunning(LoggerFactory.getLogger(DeployedApplication.class));
 
     private final SimProtocols protocols;
-    private final Acknowledgements record;
-    private final DiskRecord disk;
+    private final AcknowledgedHistory record;
+    private final DiskHistory disk;
     private final MapsClient maps;
     private final RemindersClient reminders;
 
@@ -40,14 +40,14 @@ final class DeployedApplication extends SimApplication {
     private final MapsClient mapsReader;
 
     private final RemindersClient remindersReader;
-    private final IdentityHashMap<Command, CompletableFuture<Answer>> open = new IdentityHashMap<>();
+    private final IdentityHashMap<StateCommand, CompletableFuture<CommandResult>> open = new IdentityHashMap<>();
 
     /** The change whose command the client is about to give. */
-    private @Nullable Change asked;
+    private @Nullable RecordedChange requested;
 
     private long firedAt;
 
-    DeployedApplication(SimCluster cluster, Acknowledgements record, DiskRecord disk) {
+    DeployedApplication(SimCluster cluster, AcknowledgedHistory record, DiskHistory disk) {
         super(cluster, disk.node);
         this.protocols = cluster.protocols();
         this.record = record;
@@ -76,9 +76,10 @@ final class DeployedApplication extends SimApplication {
     }
 
     /** Handles reminders, and tells each with the virtual time at which the node decided to fire it. */
-    void handle(ObjLongConsumer<Change> fired) {
+    void handle(ObjLongConsumer<RecordedChange> fired) {
         reminders.handle(EntryName.REMINDERS, occurrence -> {
-            Change change = record.withValue(UTF_8.decode(occurrence.payload()).toString());
+            RecordedChange change =
+                    record.withValue(UTF_8.decode(occurrence.payload()).toString());
             change.endsAt = Math.min(change.endsAt, wallMillis());
             fired.accept(change, firedAt);
         });
@@ -109,24 +110,24 @@ final class DeployedApplication extends SimApplication {
      *
      * @param time the time to live, or until the reminder is due; null for a lasting value or a reminder in ten years
      */
-    Change write(EntryName key, @Nullable Duration time) {
-        Change change = record.ask(key, false, disk);
+    RecordedChange write(EntryName key, @Nullable Duration time) {
+        RecordedChange change = record.request(key, false, disk);
         String value = String.valueOf(change.value);
         if (key.isReminder()) {
             Reminder reminder =
                     Reminder.in(time == null ? Duration.ofDays(3_650) : time).payload(value.getBytes(UTF_8));
-            return ask(change, () -> reminders.schedule(key.space(), key.name(), reminder));
+            return request(change, () -> reminders.schedule(key.space(), key.name(), reminder));
         }
         change.lasts = time;
-        return ask(
+        return request(
                 change, () -> time == null ? map(key).put(key.name(), value) : map(key).put(key.name(), value, time));
     }
 
     /** Removes a key, cancels a reminder, or clears a map. */
-    Change remove(EntryName key) {
-        Change change = record.ask(key, true, disk);
+    RecordedChange remove(EntryName key) {
+        RecordedChange change = record.request(key, true, disk);
         change.lasts = Duration.ZERO;
-        return ask(change, () -> {
+        return request(change, () -> {
             if (key.isReminder()) {
                 return reminders.cancel(key.space(), key.name());
             }
@@ -135,21 +136,21 @@ final class DeployedApplication extends SimApplication {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a change that fails is one that was not acknowledged
-    private Change ask(Change change, Supplier<CompletionStage<?>> call) {
-        asked = change;
+    private RecordedChange request(RecordedChange change, Supplier<CompletionStage<?>> call) {
+        requested = change;
         call.get().thenRun(() -> record.acknowledge(change));
         return change;
     }
 
     @Override
-    public CompletableFuture<Answer> tell(Command command) {
-        Change change = asked;
-        asked = null;
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+    public CompletableFuture<CommandResult> submit(StateCommand command) {
+        RecordedChange change = requested;
+        requested = null;
+        CompletableFuture<CommandResult> answer = new CompletableFuture<>();
         open.put(command, answer);
-        protocols.later(node, life, Duration.ZERO, () -> protocols.inject(node, new NodeInput.Told(command)));
+        protocols.later(node, incarnation, Duration.ZERO, () -> protocols.inject(node, new NodeInput.Execute(command)));
         return answer.thenApply(given -> {
-            if (change != null && given.outcome() == Answer.Outcome.DONE) {
+            if (change != null && given.outcome() == CommandResult.Outcome.DONE) {
                 change.made(Math.min(change.calledAt, wallMillis()));
             }
             return given;
@@ -159,18 +160,18 @@ final class DeployedApplication extends SimApplication {
     /** A cancel that has to wait is ordered just before the time of its call. */
     @Override
     public CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
-        Change change = Objects.requireNonNull(asked, "only a cancel waits");
-        asked = null;
+        RecordedChange change = Objects.requireNonNull(requested, "only a cancel waits");
+        requested = null;
         change.calledAt = wallMillis() - 1;
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         poll(change, now() + timeoutMillis, result);
         return result;
     }
 
-    private void poll(Change change, long deadline, CompletableFuture<Boolean> result) {
-        protocols.later(node, life, Duration.ofMillis(50), () -> {
+    private void poll(RecordedChange change, long deadline, CompletableFuture<Boolean> result) {
+        protocols.later(node, incarnation, Duration.ofMillis(50), () -> {
             if (isSynchronized() || now() >= deadline) {
-                asked = change;
+                requested = change;
                 result.complete(isSynchronized());
             } else {
                 poll(change, deadline, result);
@@ -183,22 +184,23 @@ final class DeployedApplication extends SimApplication {
         return protocols.sync(node).phase() == SyncView.Phase.SYNCHRONIZED;
     }
 
-    void answered(Command command, Answer answer) {
-        CompletableFuture<Answer> waiting = open.remove(command);
+    void answered(StateCommand command, CommandResult answer) {
+        CompletableFuture<CommandResult> waiting = open.remove(command);
         if (waiting != null) {
             waiting.complete(answer);
         }
     }
 
-    void notified(PartNotice notice) {
+    void notified(StateNotice notice) {
         reminders.onNotice(notice);
     }
 
     @Override
-    public CompletableFuture<Void> stored(String part) {
+    public CompletableFuture<Void> awaitStored(String part) {
         CompletableFuture<Void> stored = new CompletableFuture<>();
         // Not at once: the node is still in the step in which it answers.
-        protocols.later(node, life, Duration.ZERO, () -> protocols.disk(node).stored(() -> stored.complete(null)));
+        protocols.later(
+                node, incarnation, Duration.ZERO, () -> protocols.disk(node).stored(() -> stored.complete(null)));
         return stored;
     }
 }

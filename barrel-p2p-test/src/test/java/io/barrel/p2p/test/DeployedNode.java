@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class DeployedNode {
 
     final int index;
-    final DiskRecord disk;
+    final DiskHistory disk;
 
     /** Nodes of one cluster are each other's contacts. */
     int cluster;
@@ -36,10 +36,10 @@ final class DeployedNode {
     boolean ready;
 
     /** What it must have when it first says so. */
-    Set<Change> expected = Set.of();
+    Set<RecordedChange> expected = Set.of();
 
     /** The reminders that it must not fire, since it woke from a pause. */
-    Set<Change> over = Set.of();
+    Set<RecordedChange> over = Set.of();
 
     /** The peers that it could reach when it was paused. Without any, it was in a network partition of its own. */
     List<DeployedNode> peersAtPause = List.of();
@@ -52,7 +52,7 @@ final class DeployedNode {
 
     long resumedAt;
 
-    DeployedNode(DiskRecord disk, int cluster) {
+    DeployedNode(DiskHistory disk, int cluster) {
         this.index = disk.node;
         this.disk = disk;
         this.cluster = cluster;

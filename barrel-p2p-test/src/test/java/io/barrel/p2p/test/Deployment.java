@@ -1,12 +1,12 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.node;
 
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.Command;
-import io.barrel.p2p.replica.PartNotice;
-import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.test.Violation.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Simulated nodes with default settings, and what an operator, a platform and a network do to them. Each method that
- * takes time returns when it is done. {@link #finish} mends everything and judges by the {@link Acknowledgements}.
+ * takes time returns when it is done. {@link #finish} mends everything and judges by the {@link AcknowledgedHistory}.
  */
 final class Deployment implements SimProtocols.Listener {
 
@@ -26,15 +26,15 @@ final class Deployment implements SimProtocols.Listener {
     /** A sweep, and two comparisons with a random neighbour. */
     static final long SWEEP_MILLIS = 62_000;
 
-    private static final long PATIENCE_MILLIS = 300_000;
+    private static final long TIMEOUT_MILLIS = 300_000;
     private static final long POLL_MILLIS = 20;
 
     private final SimCluster cluster;
     private final SimProtocols protocols;
-    private final Acknowledgements record = new Acknowledgements();
+    private final AcknowledgedHistory record = new AcknowledgedHistory();
     private final List<DeployedNode> nodes = new ArrayList<>();
-    private final DeploymentJudge judge;
-    private final List<String> story = new ArrayList<>();
+    private final DeploymentChecker checker;
+    private final List<String> trace = new ArrayList<>();
     private final boolean handlers;
     private final boolean staticContacts;
     private int sides;
@@ -46,15 +46,15 @@ final class Deployment implements SimProtocols.Listener {
      * @param staticContacts whether contacts include nodes that are down, as a static list does and DNS does not
      */
     Deployment(long seed, boolean handlers, boolean staticContacts) {
-        this.cluster = SimCluster.of(NAMES).seed(seed).whole(SimSettings.DEFAULT);
+        this.cluster = SimCluster.of(NAMES).seed(seed).fullStack(SimSettings.DEFAULT);
         this.protocols = cluster.protocols();
-        this.judge = new DeploymentJudge(cluster, record, nodes);
+        this.checker = new DeploymentChecker(cluster, record, nodes);
         this.handlers = handlers;
         this.staticContacts = staticContacts;
         protocols.listen(this);
     }
 
-    Acknowledgements record() {
+    AcknowledgedHistory record() {
         return record;
     }
 
@@ -64,16 +64,16 @@ final class Deployment implements SimProtocols.Listener {
 
     /** What has been found so far. */
     List<Violation> violations() {
-        return judge.violations();
+        return checker.violations();
     }
 
     /** What was done, with virtual times. */
-    List<String> story() {
-        return story;
+    List<String> trace() {
+        return trace;
     }
 
-    void tell(String what) {
-        story.add(cluster.now() + " " + what);
+    void addToTrace(String what) {
+        trace.add(cluster.now() + " " + what);
     }
 
     /** A node with an empty disk that is not started yet, with the first free name from this one on. */
@@ -92,7 +92,7 @@ final class Deployment implements SimProtocols.Listener {
 
     /** Starts nodes at the same moment. */
     void start(List<DeployedNode> starting) {
-        tell("start " + starting);
+        addToTrace("start " + starting);
         discover(starting);
         for (DeployedNode node : starting) {
             cluster.start(node(node.index));
@@ -100,10 +100,10 @@ final class Deployment implements SimProtocols.Listener {
             node.ready = false;
             node.woken = false;
             if (handlers) {
-                node.application().handle((change, at) -> judge.fired(node, change, at));
+                node.application().handle((change, at) -> checker.fired(node, change, at));
             }
         }
-        starting.forEach(judge::started);
+        starting.forEach(checker::started);
     }
 
     private void discover(List<DeployedNode> starting) {
@@ -128,8 +128,8 @@ final class Deployment implements SimProtocols.Listener {
     /** A node leaves the cluster, and still takes requests while its web server drains. */
     void leave(DeployedNode node) {
         resume(node);
-        tell("leave " + node);
-        judge.disturbed();
+        addToTrace("leave " + node);
+        checker.disturbed();
         beginLeaving(node);
         cluster.leave(node(node.index));
     }
@@ -137,18 +137,18 @@ final class Deployment implements SimProtocols.Listener {
     private void beginLeaving(DeployedNode node) {
         if (!node.leaving) {
             node.leaving = true;
-            judge.leaves(node);
+            checker.leaves(node);
         }
     }
 
     /** Stops nodes in order, at the same moment. */
     void stop(List<DeployedNode> stopping) {
         stopping.forEach(this::resume);
-        tell("stop " + stopping);
-        judge.disturbed();
+        addToTrace("stop " + stopping);
+        checker.disturbed();
         stopping.forEach(this::beginLeaving);
-        List<DiskRecord> besidePeer = stopping.stream()
-                .filter(judge::isBesidePeer)
+        List<DiskHistory> besidePeer = stopping.stream()
+                .filter(checker::isBesidePeer)
                 .map(node -> node.disk)
                 .toList();
         stopping.forEach(node -> cluster.stop(node(node.index)));
@@ -160,15 +160,15 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     void kill(DeployedNode node) {
-        tell("kill " + node);
-        judge.disturbed();
+        addToTrace("kill " + node);
+        checker.disturbed();
         cluster.crash(node(node.index));
         ended(node);
     }
 
     private void ended(DeployedNode node) {
         node.application = null;
-        judge.ended(node);
+        checker.ended(node);
         node.leaving = false;
         node.pausedAt = -1;
         discover(List.of());
@@ -176,7 +176,7 @@ final class Deployment implements SimProtocols.Listener {
 
     /** Destroys the disk of a node that is down. */
     void destroy(DeployedNode node) {
-        tell("destroy " + node);
+        addToTrace("destroy " + node);
         nodes.remove(node);
         record.destroy(node.disk);
         protocols.disk(node.index).wipe();
@@ -184,10 +184,10 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     void pause(DeployedNode node) {
-        tell("pause " + node);
-        judge.disturbed();
+        addToTrace("pause " + node);
+        checker.disturbed();
         node.pausedAt = cluster.now();
-        judge.pauses(node);
+        checker.pauses(node);
         cluster.pause(node(node.index));
     }
 
@@ -195,24 +195,24 @@ final class Deployment implements SimProtocols.Listener {
         if (!node.isPaused()) {
             return;
         }
-        tell("resume " + node);
-        judge.disturbed();
-        judge.resumes(node);
+        addToTrace("resume " + node);
+        checker.disturbed();
+        checker.resumes(node);
         node.pausedAt = -1;
         cluster.resume(node(node.index));
     }
 
     /** Puts nodes on a new side of a network partition. */
     void isolate(List<DeployedNode> group) {
-        tell("isolate " + group);
-        judge.disturbed();
+        addToTrace("isolate " + group);
+        checker.disturbed();
         sides++;
         group.forEach(node -> node.side = sides);
         partition();
     }
 
     private void partition() {
-        NodeChoice[] groups = new NodeChoice[sides + 1];
+        NodeSelector[] groups = new NodeSelector[sides + 1];
         for (int i = 0; i <= sides; i++) {
             int side = i;
             groups[i] = any -> nodes.stream()
@@ -224,10 +224,10 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     void heal() {
-        tell("heal");
-        judge.disturbed();
+        addToTrace("heal");
+        checker.disturbed();
         if (sides > 0) {
-            judge.mended();
+            checker.healed();
         }
         sides = 0;
         nodes.forEach(node -> node.side = 0);
@@ -236,7 +236,7 @@ final class Deployment implements SimProtocols.Listener {
 
     /** From now on a node needs this long for each input. */
     void slow(DeployedNode node, int millis) {
-        tell("slow " + node + " " + millis);
+        addToTrace("slow " + node + " " + millis);
         cluster.slow(node(node.index), Duration.ofMillis(millis));
     }
 
@@ -246,10 +246,10 @@ final class Deployment implements SimProtocols.Listener {
         if (foreign.isEmpty()) {
             return;
         }
-        tell("merge " + foreign);
-        judge.disturbed();
+        addToTrace("merge " + foreign);
+        checker.disturbed();
         List<DeployedNode> contacts = nodes(node -> node.cluster == 0 && node.serves());
-        judge.mended();
+        checker.healed();
         foreign.forEach(node -> node.cluster = 0);
         discover(List.of());
         for (DeployedNode node : foreign) {
@@ -261,9 +261,9 @@ final class Deployment implements SimProtocols.Listener {
 
     /** Sets all wall clocks forward. */
     void jump(Duration time) {
-        tell("jump " + time);
+        addToTrace("jump " + time);
         protocols.skip(time);
-        judge.jumped();
+        checker.jumped();
     }
 
     private long wall() {
@@ -271,7 +271,7 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     /** Lets virtual time pass, and judges each node at the moment at which it is first synchronized. */
-    void pass(long millis) {
+    void advance(long millis) {
         long end = cluster.now() + millis;
         while (cluster.now() < end) {
             boolean starting = false;
@@ -285,17 +285,17 @@ final class Deployment implements SimProtocols.Listener {
     private boolean becomesReady(DeployedNode node) {
         node.ready = node.application().isSynchronized();
         if (node.ready) {
-            tell("ready " + node);
-            judge.ready(node);
+            addToTrace("ready " + node);
+            checker.ready(node);
         }
         return node.ready;
     }
 
     /** Lets time pass until a condition holds; false if it does not within five minutes. */
     boolean await(BooleanSupplier condition) {
-        long end = cluster.now() + PATIENCE_MILLIS;
+        long end = cluster.now() + TIMEOUT_MILLIS;
         while (!condition.getAsBoolean() && cluster.now() < end) {
-            pass(POLL_MILLIS);
+            advance(POLL_MILLIS);
         }
         return condition.getAsBoolean();
     }
@@ -310,34 +310,34 @@ final class Deployment implements SimProtocols.Listener {
         long begun = wall();
         List<Violation> last;
         do {
-            pass(SWEEP_MILLIS);
-            last = judge.verdict(begun);
-        } while (!last.isEmpty() && wall() - begun < PATIENCE_MILLIS);
+            advance(SWEEP_MILLIS);
+            last = checker.verdict(begun);
+        } while (!last.isEmpty() && wall() - begun < TIMEOUT_MILLIS);
         violations().addAll(last);
         return violations();
     }
 
     /** How much has happened, and how often an excuse was needed. */
     DeploymentCounts counts() {
-        return judge.counts();
+        return checker.counts();
     }
 
     @Override
     public void sync(int index, NodeOutput.OfSync output) {
         if (output.output() instanceof SyncOutput.SetAside aside) {
             DeployedNode node = nodes(any -> any.index == index).get(0);
-            tell(node + " sets " + aside.entries().size() + " aside");
-            judge.setAside(node, aside.entries());
+            addToTrace(node + " sets " + aside.entries().size() + " aside");
+            checker.setAside(node, aside.entries());
         }
     }
 
     @Override
     public void handedOver(int index, NodeOutput.HandedOver result) {
-        tell("n" + index + " " + result);
+        addToTrace("n" + index + " " + result);
     }
 
     @Override
-    public void notified(int index, PartNotice notice) {
+    public void notified(int index, StateNotice notice) {
         for (DeployedNode node : nodes) {
             if (node.index == index && node.isUp()) {
                 node.application().notified(notice);
@@ -346,7 +346,7 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     @Override
-    public void answered(int index, Command command, Answer answer) {
+    public void answered(int index, StateCommand command, CommandResult answer) {
         for (DeployedNode node : nodes) {
             if (node.index == index && node.isUp()) {
                 node.application().answered(command, answer);

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.test.Change.EntryName;
+import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -28,14 +28,14 @@ final class DeploymentRequests {
         for (int i = random.nextInt(1, 2 + 2 * nodes.size()); i > 0; i--) {
             DeployedApplication application = any(nodes).application();
             int what = random.nextInt(10);
-            Change change;
+            RecordedChange change;
             if (what < 3) {
                 change = application.remove(keyKnownTo(application));
             } else {
                 change = application.write(what == 3 ? oldKey() : newKey(any(SPACES)), time());
             }
-            tell(change);
-            deployment.pass(random.nextInt(1, 60));
+            addToTrace(change);
+            deployment.advance(random.nextInt(1, 60));
         }
     }
 
@@ -43,8 +43,8 @@ final class DeploymentRequests {
     void many(DeployedNode node) {
         String space = random.nextInt(4) == 0 ? EntryName.REMINDERS : SPACES.get(0);
         int count = random.nextInt(600, 1_600);
-        deployment.tell(count + " entries of " + space + " on " + node);
-        Change last = node.application().write(newKey(space), null);
+        deployment.addToTrace(count + " entries of " + space + " on " + node);
+        RecordedChange last = node.application().write(newKey(space), null);
         for (int i = 1; i < count; i++) {
             last = node.application().write(newKey(space), null);
         }
@@ -53,11 +53,11 @@ final class DeploymentRequests {
 
     /** A write on one node, and its removal on another as soon as it is acknowledged. */
     void writeThenRemove(DeployedNode writer, DeployedNode remover) {
-        Change write = writer.application().write(newKey(any(SPACES)), null);
-        tell(write);
+        RecordedChange write = writer.application().write(newKey(any(SPACES)), null);
+        addToTrace(write);
         awaitAcknowledgement(write);
-        tell(remover.application().remove(write.key));
-        deployment.pass(1);
+        addToTrace(remover.application().remove(write.key));
+        deployment.advance(1);
     }
 
     /** Reminders that are due within seconds. */
@@ -69,19 +69,19 @@ final class DeploymentRequests {
     }
 
     void clear(DeployedNode node) {
-        tell(node.application().remove(new EntryName(CLEARED, "")));
-        deployment.pass(1);
+        addToTrace(node.application().remove(new EntryName(CLEARED, "")));
+        deployment.advance(1);
     }
 
-    private void awaitAcknowledgement(Change change) {
+    private void awaitAcknowledgement(RecordedChange change) {
         if (!deployment.await(() -> change.acknowledged)) {
             throw new IllegalStateException("A node that runs has not acknowledged " + change);
         }
     }
 
-    private void tell(Change change) {
-        deployment.tell((change.value == null ? "remove " : "write " + change.value + " to ") + change.key + " on n"
-                + change.origin.node);
+    private void addToTrace(RecordedChange change) {
+        deployment.addToTrace((change.value == null ? "remove " : "write " + change.value + " to ") + change.key
+                + " on n" + change.origin.node);
     }
 
     private EntryName newKey(String space) {

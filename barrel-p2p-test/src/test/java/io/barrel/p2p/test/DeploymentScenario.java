@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.test.Change.EntryName;
+import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,7 +139,7 @@ final class DeploymentScenario {
             case JUMP -> jump();
             case WRITE_THEN_REMOVE -> requests.writeThenRemove(any(serving), any(serving));
             case CLEAR -> requests.clear(any(serving));
-            case SCALE_UP -> ifRoom(() -> startNew(any(serving).cluster, 1));
+            case SCALE_UP -> ifBelowMaxNodes(() -> startNew(any(serving).cluster, 1));
             case SCALE_DOWN -> scaleDown(any(serving));
             case REPLACE_ONE -> replace(List.of(any(serving)));
             case ROLLING_UPDATE -> clusterOf(any(serving)).forEach(old -> replace(List.of(old)));
@@ -152,7 +152,7 @@ final class DeploymentScenario {
             case PARTITION -> partition();
             case HEAL -> deployment.heal();
             case SLOW -> deployment.slow(any(serving), random.nextInt(5, 60));
-            case FOREIGN_NODE -> ifRoom(() -> startNew(1, 1));
+            case FOREIGN_NODE -> ifBelowMaxNodes(() -> startNew(1, 1));
             case MERGE -> merge();
         }
     }
@@ -161,9 +161,9 @@ final class DeploymentScenario {
     private void rest(Action after) {
         boolean partitioned = !deployment.nodes(node -> node.side != 0).isEmpty();
         if (after == Action.MANY_ENTRIES || random.nextInt(partitioned && after == Action.REQUESTS ? 2 : 12) == 0) {
-            deployment.pass(random.nextInt(20_000, 40_000));
+            deployment.advance(random.nextInt(20_000, 40_000));
         } else {
-            deployment.pass(random.nextInt(random.nextInt(4) == 0 ? 6_000 : 400));
+            deployment.advance(random.nextInt(random.nextInt(4) == 0 ? 6_000 : 400));
         }
     }
 
@@ -202,7 +202,7 @@ final class DeploymentScenario {
                     case 3 -> Duration.ofDays(random.nextInt(2, 10));
                     default -> Duration.ofDays(7L * random.nextInt(2, 6));
                 });
-        deployment.pass(random.nextInt(3) == 0 ? random.nextInt(3_000) : Deployment.SWEEP_MILLIS);
+        deployment.advance(random.nextInt(3) == 0 ? random.nextInt(3_000) : Deployment.SWEEP_MILLIS);
     }
 
     private List<DeployedNode> startNew(int cluster, int count) {
@@ -218,7 +218,7 @@ final class DeploymentScenario {
     private void start(List<DeployedNode> nodes) {
         deployment.start(nodes);
         if (random.nextBoolean()) {
-            deployment.pass(random.nextInt(random.nextBoolean() ? 30 : 700));
+            deployment.advance(random.nextInt(random.nextBoolean() ? 30 : 700));
             requests.some(nodes);
         }
     }
@@ -233,9 +233,9 @@ final class DeploymentScenario {
     private void stop(List<DeployedNode> nodes) {
         if (random.nextBoolean()) {
             nodes.forEach(deployment::leave);
-            deployment.pass(random.nextInt(2_000));
+            deployment.advance(random.nextInt(2_000));
             requests.some(nodes);
-            deployment.pass(random.nextInt(300));
+            deployment.advance(random.nextInt(300));
         }
         deployment.stop(nodes);
     }
@@ -253,7 +253,7 @@ final class DeploymentScenario {
         } else {
             stop(nodes);
         }
-        deployment.pass(random.nextInt(3_000));
+        deployment.advance(random.nextInt(3_000));
         if (random.nextInt(4) == 0) {
             jump();
         }
@@ -264,7 +264,7 @@ final class DeploymentScenario {
         List<DeployedNode> down = new ArrayList<>(nodes);
         while (!down.isEmpty()) {
             start(List.of(down.remove(random.nextInt(down.size()))));
-            deployment.pass(random.nextInt(3_000));
+            deployment.advance(random.nextInt(3_000));
         }
     }
 
@@ -280,7 +280,7 @@ final class DeploymentScenario {
     /** The node stays down, is started again, or is replaced by one with an empty disk. */
     private void kill(DeployedNode node) {
         deployment.kill(node);
-        deployment.pass(random.nextInt(3_000));
+        deployment.advance(random.nextInt(3_000));
         int then = random.nextInt(3);
         if (then == 0) {
             start(List.of(node));
@@ -293,15 +293,15 @@ final class DeploymentScenario {
     /** While a node is paused, reminders become due, and some are cancelled. */
     private void pause(DeployedNode node) {
         List<EntryName> reminders = requests.dueSoon(node);
-        deployment.pass(random.nextInt(1_500));
+        deployment.advance(random.nextInt(1_500));
         deployment.pause(node);
         for (DeployedNode other : deployment.nodes(DeployedNode::serves)) {
             other.application().remove(any(reminders));
-            deployment.pass(1);
+            deployment.advance(1);
         }
-        deployment.pass(random.nextInt(1_000, 30_000));
+        deployment.advance(random.nextInt(1_000, 30_000));
         deployment.resume(node);
-        deployment.pass(random.nextInt(5_000));
+        deployment.advance(random.nextInt(5_000));
     }
 
     private void pauseOrResume(DeployedNode node) {
@@ -325,7 +325,7 @@ final class DeploymentScenario {
         return deployment.nodes(node -> node.serves() && node.cluster == one.cluster);
     }
 
-    private void ifRoom(Runnable step) {
+    private void ifBelowMaxNodes(Runnable step) {
         if (deployment.nodes(node -> true).size() < MAX_NODES) {
             step.run();
         }

@@ -81,7 +81,7 @@ final class DeploymentSeeds {
         List<Step> steps = DeploymentScenario.shrink(seed, kind);
         DeploymentScenario shortest = new DeploymentScenario(seed, steps);
         if (withStory) {
-            shortest.deployment().story().forEach(System.out::println);
+            shortest.deployment().trace().forEach(System.out::println);
         }
         List<Violation> found = shortest.violations().stream()
                 .filter(violation -> violation.kind() == kind)

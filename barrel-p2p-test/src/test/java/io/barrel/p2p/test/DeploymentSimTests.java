@@ -2,7 +2,7 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.test.Change.EntryName;
+import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,38 +22,38 @@ class DeploymentSimTests {
                 .mapToObj(i -> deployment.create(cluster, 0))
                 .toList();
         deployment.start(nodes);
-        deployment.pass(5_000);
+        deployment.advance(5_000);
         return nodes;
     }
 
     private void write(DeployedNode node, String space, String prefix, int count) {
-        List<Change> writes = IntStream.range(0, count)
+        List<RecordedChange> writes = IntStream.range(0, count)
                 .mapToObj(i -> node.application().write(new EntryName(space, prefix + i), null))
                 .toList();
-        deployment.pass(2_000);
+        deployment.advance(2_000);
         assertThat(writes).allMatch(write -> write.acknowledged);
     }
 
     private void restartTogether(List<DeployedNode> nodes) {
         deployment.stop(nodes);
-        deployment.pass(2_000);
+        deployment.advance(2_000);
         deployment.start(nodes);
-        deployment.pass(5_000);
+        deployment.advance(5_000);
     }
 
     private void removeAndWaitThreeHours(DeployedNode node) {
         node.application().remove(new EntryName(MAP, "k0"));
         node.application().remove(new EntryName(EntryName.REMINDERS, "k0"));
-        deployment.pass(1_000);
+        deployment.advance(1_000);
         deployment.jump(Duration.ofHours(3));
-        deployment.pass(Deployment.SWEEP_MILLIS);
+        deployment.advance(Deployment.SWEEP_MILLIS);
     }
 
     @Test
     void emptyNodeThatJoinsHoursAfterARestartAndARemovalDeletesNothing() {
         List<DeployedNode> old = start(0, 2);
         write(old.get(0), MAP, "k", 3_000);
-        deployment.pass(Deployment.SWEEP_MILLIS);
+        deployment.advance(Deployment.SWEEP_MILLIS);
         restartTogether(old);
         removeAndWaitThreeHours(old.get(0));
         deployment.slow(old.get(1), 30);
@@ -71,7 +71,7 @@ class DeploymentSimTests {
         write(foreign.get(0), EntryName.REMINDERS, "k", 1);
         write(production.get(0), MAP, "kept", 100);
         write(production.get(0), EntryName.REMINDERS, "kept", 20);
-        deployment.pass(Deployment.SWEEP_MILLIS);
+        deployment.advance(Deployment.SWEEP_MILLIS);
         restartTogether(production);
         removeAndWaitThreeHours(foreign.get(0));
 
@@ -87,16 +87,16 @@ class DeploymentSimTests {
         deployment = new Deployment(seed, true, false);
         List<DeployedNode> nodes = start(0, 3);
         deployment.isolate(List.of(nodes.get(2)));
-        deployment.pass(10_000);
+        deployment.advance(10_000);
         write(nodes.get(0), EntryName.REMINDERS, "kept", 20);
-        deployment.pass(Deployment.SWEEP_MILLIS);
+        deployment.advance(Deployment.SWEEP_MILLIS);
         deployment.isolate(List.of(nodes.get(1)));
-        Change ordinary =
+        RecordedChange ordinary =
                 nodes.get(2).application().write(new EntryName(EntryName.REMINDERS, "ordinary"), Duration.ofSeconds(5));
-        deployment.pass(30_000);
-        assertThat(ordinary.endsAt).as("when it fired").isNotEqualTo(Change.NEVER);
+        deployment.advance(30_000);
+        assertThat(ordinary.endsAt).as("when it fired").isNotEqualTo(RecordedChange.NEVER);
         deployment.jump(Duration.ofMinutes(30));
-        deployment.pass(Deployment.SWEEP_MILLIS);
+        deployment.advance(Deployment.SWEEP_MILLIS);
 
         deployment.heal();
 
@@ -108,7 +108,7 @@ class DeploymentSimTests {
         List<DeployedNode> nodes = start(0, 2);
         deployment.isolate(List.of(nodes.get(1)));
         write(nodes.get(1), MAP, "k", 1);
-        deployment.pass(40_000);
+        deployment.advance(40_000);
         deployment.heal();
 
         deployment.stop(List.of(nodes.get(1)));
@@ -126,7 +126,7 @@ class DeploymentSimTests {
         List<DeployedNode> nodes = start(0, 2);
         write(nodes.get(0), MAP, "before", 1);
         deployment.pause(nodes.get(1));
-        deployment.pass(30_000);
+        deployment.advance(30_000);
         write(nodes.get(0), MAP, "meanwhile", 1);
         deployment.slow(nodes.get(0), 50);
 

@@ -1,12 +1,12 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class EchoSimTests {
     private final List<Broadcast> deliveredAgain = new ArrayList<>();
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(4)
-            .whole(SimSettings.DEFAULT)
+            .fullStack(SimSettings.DEFAULT)
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
 

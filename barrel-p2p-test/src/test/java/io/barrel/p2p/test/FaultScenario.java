@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.any;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.any;
+import static io.barrel.p2p.test.NodeSelector.node;
 
 import java.time.Duration;
 import java.util.SplittableRandom;
@@ -32,7 +32,7 @@ class FaultScenario extends Scenario {
         int one = random.nextInt(size());
         int other = (one + 1 + random.nextInt(size() - 1)) % size();
         int what = 20 + random.nextInt(8);
-        tell(what, one, other);
+        addToTrace(what, one, other);
         switch (what) {
             case 20 -> cluster().pause(node(one));
             case 21 -> cluster().resume(all());
@@ -46,8 +46,8 @@ class FaultScenario extends Scenario {
     }
 
     @Override
-    void mend() {
-        super.mend();
+    void heal() {
+        super.heal();
         cluster()
                 .resume(all())
                 .slow(all(), Duration.ZERO)

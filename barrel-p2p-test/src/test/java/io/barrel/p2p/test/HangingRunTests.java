@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Job;
@@ -8,7 +8,7 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.test.WorkingNodes.Run;
+import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +21,7 @@ class HangingRunTests {
 
     private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
-    private final WorkingNodes nodes = new WorkingNodes(2);
+    private final BlockingJobNodes nodes = new BlockingJobNodes(2);
     private boolean hangs = true;
 
     @AfterEach
@@ -40,7 +40,7 @@ class HangingRunTests {
             }
         }
         if (!asJob) {
-            nodes.pass(10);
+            nodes.advance(10);
             Reminder reminder = Reminder.every(period);
             Duration timeout = options.timeout();
             nodes.await(nodes.at(0)
@@ -67,9 +67,9 @@ class HangingRunTests {
     @ValueSource(booleans = {true, false})
     void runThatOutlastsItsNextTicksIsShownUntilItEnds(boolean asJob) {
         Run run = begin(asJob, JobOptions.DEFAULT, occurrence -> nodes.blockWhile(() -> hangs));
-        nodes.pass(3);
+        nodes.advance(3);
         assertThat(overrunning(asJob, run.node)).isZero();
-        nodes.pass(30);
+        nodes.advance(30);
 
         assertThat(overrunning(asJob, run.node)).isOne();
         if (asJob) {
@@ -84,7 +84,7 @@ class HangingRunTests {
         assertThat(nodes.runs).containsExactly(run);
 
         hangs = false;
-        nodes.pass(1);
+        nodes.advance(1);
         assertThat(overrunning(asJob, run.node)).isZero();
         assertThat(nodes.runs.get(1).occurrence.missed()).isGreaterThan(10);
     }
@@ -93,13 +93,13 @@ class HangingRunTests {
     void reminderThatComesOnceAndHangsIsShownEvenAfterItsCancellation() {
         nodes.at(0).reminders.handle("topic", occurrence -> nodes.blockWhile(() -> true));
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", Reminder.in(Duration.ZERO)));
-        nodes.pass(55);
+        nodes.advance(55);
         assertThat(overrunning(false, 0)).isZero();
-        nodes.pass(10);
+        nodes.advance(10);
         assertThat(nodes.at(1).reminders.list("topic").get(0).isOverrunning()).isTrue();
 
         nodes.await(nodes.at(1).reminders.cancel("topic", "r"));
-        nodes.pass(1);
+        nodes.advance(1);
         assertThat(overrunning(false, 0)).isOne();
     }
 
@@ -111,7 +111,7 @@ class HangingRunTests {
                 JobOptions.builder().timeout(FIVE_SECONDS).build(),
                 occurrence -> nodes.blockWhile(() ->
                         occurrence.attempt() == 1 && !Thread.currentThread().isInterrupted()));
-        nodes.pass(7);
+        nodes.advance(7);
 
         assertThat(run.ended - run.begun).isBetween(4_900L, 5_200L);
         assertThat(lastFailure(asJob)).isEqualTo("it exceeded its timeout of PT5S");
@@ -128,7 +128,7 @@ class HangingRunTests {
         Reminder once = Reminder.in(Duration.ZERO).attempts(1);
         nodes.await(nodes.at(1).reminders.schedule("topic", "patient", once.timeout(Duration.ofSeconds(9))));
         nodes.await(nodes.at(1).reminders.schedule("topic", "plain", once));
-        nodes.pass(15);
+        nodes.advance(15);
 
         assertThat(nodes.at(1).reminders.list("topic"))
                 .extracting(reminder -> reminder.isFailed())
@@ -144,9 +144,9 @@ class HangingRunTests {
                 nodes.blockWhile(() -> hangs);
             }
         });
-        nodes.pass(14);
+        nodes.advance(14);
         assertThat(nodes.runs).containsExactly(run);
-        nodes.pass(26);
+        nodes.advance(26);
 
         assertThat(lastFailure(asJob)).contains("timeout", "ignores its interrupt");
         assertThat(overrunning(asJob, run.node)).isOne();
@@ -155,7 +155,7 @@ class HangingRunTests {
         assertThat(later).extracting(Run::tick).doesNotHaveDuplicates();
 
         hangs = false;
-        nodes.pass(5);
+        nodes.advance(5);
         assertThat(overrunning(asJob, run.node)).isZero();
         assertThat(nodes.lastRun().node).isEqualTo(run.node);
     }
@@ -170,12 +170,12 @@ class HangingRunTests {
                         Recurrence.every(FIVE_SECONDS),
                         JobOptions.builder().timeout(FIVE_SECONDS).build(),
                         nodes.recorded(0, occurrence -> nodes.blockWhile(() -> hangs)));
-        nodes.pass(70);
+        nodes.advance(70);
         assertThat(nodes.runs).hasSize(1);
         assertThat(nodes.at(0).job().isOverrunning()).isTrue();
 
         hangs = false;
-        nodes.pass(1);
+        nodes.advance(1);
         assertThat(nodes.runs.get(1).occurrence.attempt()).isEqualTo(2);
         assertThat(nodes.at(0).job().isOverrunning()).isFalse();
     }
@@ -184,7 +184,7 @@ class HangingRunTests {
     void nodesWithDifferentTimeoutsShareAJob() {
         Recurrence recurrence = Recurrence.every(FIVE_SECONDS);
         nodes.at(0).jobs.schedule("job", recurrence, occurrence -> {});
-        nodes.pass(5);
+        nodes.advance(5);
         nodes.at(1)
                 .jobs
                 .schedule(
@@ -195,7 +195,7 @@ class HangingRunTests {
                                 .initialDelay(FIVE_SECONDS)
                                 .build(),
                         occurrence -> {});
-        nodes.pass(15);
+        nodes.advance(15);
 
         assertThat(nodes.at(0).job().nodes()).hasSize(2);
     }

@@ -1,27 +1,27 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
+import static io.barrel.p2p.test.NodeSelector.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.gossip.MessageId;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.ReplicaEntry;
-import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.base.proto.RosterProto;
+import io.barrel.p2p.internal.base.proto.SessionProto;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.protocol.swim.RosterBroadcast;
+import io.barrel.p2p.internal.protocol.swim.RosterCodec;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.roster.RosterBroadcast;
-import io.barrel.p2p.roster.RosterCodec;
-import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import io.barrel.p2p.wire.proto.RosterProto;
-import io.barrel.p2p.wire.proto.SessionProto;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,7 +58,7 @@ class HostileMemberTests {
     void join() {
         cluster = SimCluster.of(NODES)
                 .seed(11)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofMinutes(2));
         cluster.protocols().listen(new SimProtocols.Listener() {
@@ -100,7 +100,7 @@ class HostileMemberTests {
     }
 
     @Test
-    void verdictWithoutATrialIsNoMoreThanAnAccusation() {
+    void deathWithoutASuspicionCountsAsASuspicion() {
         say(entry(VICTIM_NAME, victim().incarnation(), 0, DEAD, LIAR_NAME));
 
         assertThat(downs).isEmpty();
@@ -126,7 +126,7 @@ class HostileMemberTests {
     }
 
     @Test
-    void farewellForAnotherIsRefused() {
+    void leaveForAnotherNodeIsRefused() {
         say(entry(VICTIM_NAME, victim().incarnation(), 0, LEFT, null));
 
         assertThat(refusals).containsOnlyKeys(Refusal.FORGED);
@@ -134,7 +134,7 @@ class HostileMemberTests {
     }
 
     @Test
-    void stampFromTheFarFutureIsRefused() {
+    void timestampFromTheFarFutureIsRefused() {
         long future = victim().incarnation() + (Duration.ofHours(1).toMillis() << 16);
         say(entry(VICTIM_NAME, future, 0, SUSPECT, LIAR_NAME));
 
@@ -193,7 +193,7 @@ class HostileMemberTests {
     @Test
     void falseVouchesDelayTheDeathOfTheDeadAndNoMore() {
         long incarnation = victim().incarnation();
-        cluster.crash(NodeChoice.node(VICTIM));
+        cluster.crash(NodeSelector.node(VICTIM));
         for (int i = 0; i < 600; i++) {
             for (int accuser = 0; accuser < NODES; accuser++) {
                 tell(new RosterBroadcast.Vouch(VICTIM_NAME, incarnation, 0, NodeId.of("n" + accuser + "@sim")));

@@ -97,13 +97,13 @@ class InMemoryClusterTests {
                     if (rest == 0) {
                         return CompletableFuture.completedFuture(message.payload());
                     }
-                    CompletableFuture<ByteBuffer> reply = ask(messaging, message.from(), rest - 1);
+                    CompletableFuture<ByteBuffer> reply = request(messaging, message.from(), rest - 1);
                     cluster.advanceUntil(reply::isDone, MINUTE);
                     return reply;
                 });
             }
 
-            CompletableFuture<ByteBuffer> rally = ask(cluster.node(0).p2p().messaging(), name(2), 2);
+            CompletableFuture<ByteBuffer> rally = request(cluster.node(0).p2p().messaging(), name(2), 2);
             cluster.advanceUntil(rally::isDone, MINUTE);
 
             assertThat(rally).isCompletedWithValue(ByteBuffer.allocate(1));
@@ -149,7 +149,7 @@ class InMemoryClusterTests {
                 .sum();
     }
 
-    private static CompletableFuture<ByteBuffer> ask(Messaging messaging, NodeId node, int rest) {
+    private static CompletableFuture<ByteBuffer> request(Messaging messaging, NodeId node, int rest) {
         return messaging
                 .request(node, "rally", ByteBuffer.allocate(1).put(0, (byte) rest), Duration.ofSeconds(50))
                 .toCompletableFuture();

@@ -43,7 +43,7 @@ class InMemorySecurityTests {
 
     /** The refused peer's word comes long after the refusing one has closed the connection. */
     @Test
-    void nobodyIsToldOfARefusedCookieOverASlowNetworkEither() {
+    void refusedCookieIsNotReportedOverASlowNetworkEither() {
         AuthConfig changing = AuthConfig.builder()
                 .cookie(Cookie.of("present"))
                 .previousCookies(List.of(Cookie.of("former")))

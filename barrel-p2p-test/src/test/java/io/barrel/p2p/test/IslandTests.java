@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.half;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.half;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -47,7 +47,7 @@ class IslandTests {
     @Test
     void halvesOfWhichOneRestartedMeanwhileMergeThroughTheOther() {
         LongStream.range(0, 10).forEach(seed -> {
-            NodeChoice island = node(6, 7, 8, 9, 10, 11);
+            NodeSelector island = node(6, 7, 8, 9, 10, 11);
             SimCluster cluster = SimCluster.of(12)
                     .seed(seed)
                     .joinedThrough(node(0, 6))
@@ -67,12 +67,12 @@ class IslandTests {
     @Test
     void halvesThatBothRestartedMeanwhileMergeThroughContactsTheyNeverMet() {
         LongStream.range(0, 10).forEach(seed -> {
-            NodeChoice island = node(6, 7, 8, 9, 10, 11);
+            NodeSelector island = node(6, 7, 8, 9, 10, 11);
             SimCluster cluster = SimCluster.of(12)
                     .seed(seed)
                     .contactsAre(node(0, 6))
                     .partition(island)
-                    .start(NodeChoice.all())
+                    .start(NodeSelector.all())
                     .settle(Duration.ofMinutes(10));
             assertThat(cluster.components()).as(cluster::summary).containsExactly(6, 6);
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,7 +13,7 @@ import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.test.WorkingNodes.Run;
+import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +26,7 @@ class JobOperationTests {
     private static final JobOptions ALL =
             JobOptions.builder().missed(Missed.ALL).build();
 
-    private final WorkingNodes nodes = new WorkingNodes(3);
+    private final BlockingJobNodes nodes = new BlockingJobNodes(3);
 
     @AfterEach
     void close() {
@@ -39,7 +39,7 @@ class JobOperationTests {
                     .jobs
                     .schedule("job", Recurrence.every(Duration.ofSeconds(seconds)), ALL, nodes.recorded(node, job));
         }
-        nodes.pass(5);
+        nodes.advance(5);
     }
 
     private void assertRefused(CompletionStage<Void> operation, Reason reason) {
@@ -56,11 +56,11 @@ class JobOperationTests {
         long tick = nodes.at(OPERATOR).job().next().orElseThrow().toEpochMilli();
 
         nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
-        nodes.pass(1);
+        nodes.advance(1);
         assertRefused(nodes.at(OPERATOR).jobs.runNow("job"), Reason.RUNNING);
         nodes.until(() -> nodes.wall(0) > tick - 500);
         nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
-        nodes.pass(5);
+        nodes.advance(5);
 
         assertThat(nodes.runs).hasSize(2);
         assertThat(nodes.lastRun().tick()).isEqualTo(tick);
@@ -70,25 +70,25 @@ class JobOperationTests {
     void pauseOutlastsARestartOfAllNodesAndNothingIsMadeUpFor() {
         have(2, occurrence -> {});
         nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
-        nodes.pass(2);
+        nodes.advance(2);
         nodes.runs.clear();
         nodes.cluster.crash(all()).start(all());
-        nodes.pass(1);
+        nodes.advance(1);
         have(2, occurrence -> {});
-        nodes.pass(30);
+        nodes.advance(30);
 
         assertThat(nodes.runs).isEmpty();
         assertThat(nodes.at(0).job().next()).isEmpty();
         assertThat(nodes.at(0).gauge("schedule.jobs", "state", "paused")).isOne();
 
         nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
-        nodes.pass(10);
+        nodes.advance(10);
         assertThat(nodes.runs).hasSize(1);
 
         long resumed = nodes.wall(OPERATOR);
         nodes.runs.clear();
         nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
-        nodes.pass(10);
+        nodes.advance(10);
         assertThat(nodes.runs).hasSize(5).allMatch(run -> run.tick() > resumed);
         assertThat(nodes.at(0).job().missed()).isZero();
     }
@@ -97,12 +97,12 @@ class JobOperationTests {
     void pauseOutlastsANewDefinition() {
         have(2, occurrence -> {});
         nodes.await(nodes.at(0).jobs.pause("job"));
-        nodes.pass(1);
+        nodes.advance(1);
         nodes.runs.clear();
         nodes.at(OPERATOR)
                 .jobs
                 .schedule("job", Recurrence.every(Duration.ofSeconds(1)), nodes.recorded(OPERATOR, occurrence -> {}));
-        nodes.pass(10);
+        nodes.advance(10);
 
         assertThat(nodes.at(0).job().recurrence()).isEqualTo("every:PT1S");
         assertThat(nodes.runs).isEmpty();
@@ -114,10 +114,10 @@ class JobOperationTests {
         Run run = nodes.lastRun();
 
         nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
-        nodes.pass(1);
+        nodes.advance(1);
         assertThat(run.ended).isZero();
         nodes.await(nodes.at(OPERATOR).jobs.interrupt("job"));
-        nodes.pass(20);
+        nodes.advance(20);
 
         assertThat(nodes.at(OPERATOR).job().lastRun().flatMap(JobRun::error))
                 .hasValue("it was interrupted by an operator");
@@ -125,7 +125,7 @@ class JobOperationTests {
         assertRefused(nodes.at(OPERATOR).jobs.interrupt("job"), Reason.NOT_RUNNING);
 
         nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
-        nodes.pass(20);
+        nodes.advance(20);
         assertThat(nodes.runs).extracting(Run::tick).containsExactly(run.tick(), run.tick());
         assertThat(nodes.lastRun().ended).isZero();
     }
@@ -138,10 +138,10 @@ class JobOperationTests {
                     .handle("topic", nodes.recorded(node, occurrence -> nodes.work(Duration.ofHours(1))));
         }
         nodes.await(nodes.at(0).reminders.schedule("topic", "r", Reminder.in(Duration.ofSeconds(8))));
-        nodes.pass(10);
+        nodes.advance(10);
 
         nodes.await(nodes.at(OPERATOR).reminders.interrupt("topic", "r"));
-        nodes.pass(2);
+        nodes.advance(2);
 
         assertThat(nodes.runs).extracting(run -> run.node).containsExactlyInAnyOrder(0, 1);
         assertRefused(nodes.at(OPERATOR).reminders.interrupt("topic", "other"), Reason.NOT_RUNNING);
@@ -151,7 +151,7 @@ class JobOperationTests {
     void commandsThatCrossTheRunsRepeatNoTick() {
         have(1, occurrence -> {});
         for (int offset = -12; offset <= 16; offset++) {
-            nodes.pass(1);
+            nodes.advance(1);
             nodes.cluster.settle(Duration.ofMillis(2_000 - nodes.wall(0) % 1_000 + offset));
             nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
             nodes.await(nodes.at(OPERATOR).jobs.resume("job"));

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -18,7 +18,7 @@ class JobTimingTests {
 
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
 
-    private final WorkingNodes nodes = new WorkingNodes(2);
+    private final BlockingJobNodes nodes = new BlockingJobNodes(2);
 
     @AfterEach
     void close() {
@@ -33,10 +33,10 @@ class JobTimingTests {
                         Recurrence.every(Duration.ofSeconds(2)),
                         JobOptions.builder().missed(Missed.ALL).build(),
                         nodes.recorded(node, occurrence -> {}));
-        nodes.pass(10);
+        nodes.advance(10);
     }
 
-    private WorkingNodes.Application restart(int node) {
+    private BlockingJobNodes.Application restart(int node) {
         nodes.stop(node);
         return nodes.start(node);
     }
@@ -52,9 +52,9 @@ class JobTimingTests {
         have(1);
         for (int node = 0; node < 2; node++) {
             restart(node).jobs.turnOff("job");
-            nodes.pass(10);
+            nodes.advance(10);
         }
-        nodes.pass(130);
+        nodes.advance(130);
 
         assertThat(nodes.at(0).gauge("schedule.jobs", "state", "off")).isOne();
         assertThat(nodes.events).noneMatch(JobUnattended.class::isInstance);
@@ -73,7 +73,7 @@ class JobTimingTests {
         restart(1);
         have(1);
         nodes.stop(1);
-        nodes.pass(30);
+        nodes.advance(30);
         assertThat(nodes.at(0).gauge("schedule.jobs", "state", "unattended")).isOne();
 
         nodes.start(1);
@@ -85,10 +85,10 @@ class JobTimingTests {
     void jobThatWasOffOnSomeNodesForLongMakesUpForADeploymentOfAll() {
         have(1);
         restart(0).jobs.turnOff("job");
-        nodes.pass(31 * 60);
+        nodes.advance(31 * 60);
         nodes.stop(1);
         restart(0).jobs.turnOff("job");
-        nodes.pass(40);
+        nodes.advance(40);
 
         nodes.start(1);
         have(1);
@@ -107,7 +107,7 @@ class JobTimingTests {
                             nodes.recorded(node, occurrence -> nodes.work(Duration.ofSeconds(13))));
         }
         nodes.until(() -> nodes.runs.size() == 2 && nodes.lastRun().ended != 0);
-        nodes.pass(1);
+        nodes.advance(1);
         nodes.stop(nodes.lastRun().node);
         nodes.until(() -> nodes.runs.size() == 4);
 
@@ -126,7 +126,7 @@ class JobTimingTests {
                         "job",
                         Recurrence.fixedDelay(TEN_SECONDS),
                         nodes.recorded(0, occurrence -> nodes.work(Duration.ofSeconds(3))));
-        nodes.pass(6);
+        nodes.advance(6);
         nodes.await(nodes.at(1).jobs.runNow("job"));
         nodes.until(() -> nodes.runs.size() == 3);
 
@@ -137,7 +137,7 @@ class JobTimingTests {
     void changeToAFixedDelayCountsTheTicksThatWereMissedBefore() {
         have(0);
         nodes.stop(0);
-        nodes.pass(20);
+        nodes.advance(20);
         nodes.runs.clear();
         nodes.at(1).jobs.schedule("job", Recurrence.fixedDelay(TEN_SECONDS), nodes.recorded(1, occurrence -> {}));
         nodes.until(() -> nodes.runs.size() == 2);
@@ -155,15 +155,15 @@ class JobTimingTests {
         for (int node = 0; node < 2; node++) {
             start[node] = nodes.wall(node);
             nodes.at(node).jobs.schedule("job", recurrence, delayed, nodes.recorded(node, occurrence -> {}));
-            nodes.pass(20);
+            nodes.advance(20);
         }
         assertThat(nodes.runs.get(0).begun - start[0]).isBetween(30_000L, 31_500L);
 
         nodes.stop(0);
         nodes.runs.clear();
-        nodes.pass(5);
+        nodes.advance(5);
         assertThat(nodes.at(1).gauge("schedule.jobs", "state", "unattended")).isZero();
-        nodes.pass(10);
+        nodes.advance(10);
         assertThat(nodes.runs.get(0).begun - start[1]).isBetween(30_000L, 31_500L);
     }
 

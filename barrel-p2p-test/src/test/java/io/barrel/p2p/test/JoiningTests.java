@@ -13,14 +13,14 @@ import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
-import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.security.Pin;
-import io.barrel.p2p.test.memory.MemoryHost;
-import io.barrel.p2p.test.memory.MemoryNetwork;
+import io.barrel.p2p.test.internal.memory.MemoryHost;
+import io.barrel.p2p.test.internal.memory.MemoryNetwork;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import java.nio.file.Path;
@@ -154,7 +154,7 @@ class JoiningTests {
     }
 
     @Test
-    void nodeThatKnowsNobodySaysOnceHowItWouldBeToldOfOthers() {
+    void nodeWithoutContactsLogsOnceHowToConfigureThem() {
         start(node(A, host(1)), host(1));
 
         advance(3_600);

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.client.service.LocalServices;
+import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingException;
 import io.barrel.p2p.messaging.MessagingFailure;
-import io.barrel.p2p.service.LocalServices;
 import io.barrel.p2p.service.NoSuchServiceException;
-import io.barrel.p2p.service.ServiceNames;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

@@ -37,7 +37,7 @@ class LogOfAClusterTests {
     }
 
     @Test
-    void islandsThatPartAndMeetAndANodeThatCrashesAreTold() {
+    void partitionHealAndCrashAreLogged() {
         try (InMemoryCluster cluster = TestCluster.builder(6).seed(1).inMemory()) {
             cluster.awaitConnected();
             cluster.advance(MINUTE);
@@ -50,7 +50,7 @@ class LogOfAClusterTests {
             cluster.restart(cluster.node(5));
             cluster.advance(MINUTE);
 
-            assertThat(story(cluster.node(0)))
+            assertThat(logLines(cluster.node(0)))
                     .containsExactly(
                             "Joined: 6 members",
                             "failed: 3 members",
@@ -61,7 +61,7 @@ class LogOfAClusterTests {
     }
 
     /** What happened, without names. Of sentences about the same, such as members that fail one after the other, the last. */
-    private List<String> story(TestNode node) {
+    private List<String> logLines(TestNode node) {
         Deque<String> story = new ArrayDeque<>();
         for (ILoggingEvent event : logged.list) {
             if (event.getLevel() == Level.INFO && isOf(event, node)) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * A scenario of full nodes that also write to a map of the application in all ways there are. At the end all read the
  * same, and nothing of a node that is gone.
  */
-final class MapScenario extends WholeScenario {
+final class MapScenario extends FullStackScenario {
 
     private static final String MAP = "flags";
     private static final int KEYS = 5;
@@ -34,7 +34,7 @@ final class MapScenario extends WholeScenario {
         int one = random().nextInt(size());
         int what = 90 + random().nextInt(8);
         String key = "key-" + random().nextInt(KEYS);
-        tell(what, one, 0);
+        addToTrace(what, one, 0);
         if (!cluster().isUp(one)) {
             return;
         }

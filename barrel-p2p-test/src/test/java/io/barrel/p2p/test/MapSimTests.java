@@ -1,19 +1,19 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.gossip.MessageId;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.MapCommand;
-import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
-import io.barrel.p2p.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.MapCommand;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +31,7 @@ class MapSimTests {
 
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(9)
-            .whole(SimSettings.DEFAULT.withMaps(MAP, "other"))
+            .fullStack(SimSettings.DEFAULT.withMaps(MAP, "other"))
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
 
@@ -39,7 +39,7 @@ class MapSimTests {
         cluster.protocols()
                 .inject(
                         node,
-                        new NodeInput.Told(new MapCommand(
+                        new NodeInput.Execute(new MapCommand(
                                 MAP,
                                 ByteString.copyFromUtf8(key),
                                 value == null ? null : ByteString.copyFromUtf8(value))));
@@ -87,7 +87,7 @@ class MapSimTests {
     }
 
     @Test
-    void nodeThatStartsAnewReadsWhatWasWrittenMeanwhile() {
+    void restartedNodeReadsWhatWasWrittenMeanwhile() {
         cluster.crash(node(5));
         write(2, "apple", "1.30");
         cluster.settle(Duration.ofMinutes(1)).start(node(5)).settle(Duration.ofSeconds(30));
@@ -95,7 +95,7 @@ class MapSimTests {
     }
 
     @Test
-    void newsThatAreNoEntriesAreRefused() {
+    void malformedUpdatesAreRefused() {
         List<NodeOutput.Refused> refused = new ArrayList<>();
         cluster.protocols().listen(new SimProtocols.Listener() {
             @Override

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.SoundOverlay.assertSound;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.SimOverlayAssertions.assertSound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.DownReason;
@@ -74,7 +74,7 @@ class NamedRegressionTests {
     }
 
     /** Those that are in its view at that moment. */
-    private static NodeChoice peersOf(int node) {
+    private static NodeSelector peersOf(int node) {
         return cluster -> {
             int[] peers = IntStream.range(0, cluster.size())
                     .filter(other -> cluster.hasActive(node, other))

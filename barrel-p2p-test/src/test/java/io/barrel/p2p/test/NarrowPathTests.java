@@ -54,12 +54,12 @@ class NarrowPathTests {
 
     @Test
     void pathThatBecomesNarrowerHoldsUpFramesForAMomentOnly() {
-        assertThat(ask(a, b, LARGE).join()).isEqualTo(LARGE);
+        assertThat(request(a, b, LARGE).join()).isEqualTo(LARGE);
         List<Instant> links = links();
         narrow();
 
-        CompletableFuture<Integer> there = ask(a, b, LARGE);
-        CompletableFuture<Integer> back = ask(b, a, LARGE);
+        CompletableFuture<Integer> there = request(a, b, LARGE);
+        CompletableFuture<Integer> back = request(b, a, LARGE);
 
         assertThat(there.join() + back.join()).isEqualTo(2 * LARGE);
         assertThat(links()).isEqualTo(links);
@@ -70,8 +70,8 @@ class NarrowPathTests {
         narrow();
         List<Instant> links = links();
         for (int i = 0; i < 3; i++) {
-            CompletableFuture<Integer> there = ask(a, b, LARGE);
-            CompletableFuture<Integer> back = ask(b, a, LARGE);
+            CompletableFuture<Integer> there = request(a, b, LARGE);
+            CompletableFuture<Integer> back = request(b, a, LARGE);
             cluster.nodes().forEach(node -> cluster.proxy(node).rebind());
             assertThat(there.join() + back.join()).isEqualTo(2 * LARGE);
         }
@@ -82,7 +82,7 @@ class NarrowPathTests {
     @Test
     void peerThatOnlyKeepAlivesReachIsLostAndFramesAreNot() {
         limit(USELESS);
-        CompletableFuture<Integer> reply = ask(a, b, 100_000);
+        CompletableFuture<Integer> reply = request(a, b, 100_000);
 
         cluster.await(() -> a.activePeers().isEmpty() || b.activePeers().isEmpty(), PATIENCE);
         cluster.heal();
@@ -103,7 +103,7 @@ class NarrowPathTests {
     }
 
     /** Sends a payload of that size there and back; completes with the size that came. */
-    private static CompletableFuture<Integer> ask(TestNode from, TestNode to, int bytes) {
+    private static CompletableFuture<Integer> request(TestNode from, TestNode to, int bytes) {
         return from.p2p()
                 .messaging()
                 .request(to.name(), "echo", ByteBuffer.allocate(bytes), PATIENCE)

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.membership.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.ViewState;
 import io.barrel.p2p.membership.HyParViewConfig;
-import io.barrel.p2p.membership.ViewState;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,7 +33,7 @@ final class OverlayCheck {
         for (SimNode node : network.nodes()) {
             HyParView machine = node.machine();
             edges[node.index()] = machine == null ? new int[0] : peers(machine);
-            present.set(node.index(), machine != null && !machine.left());
+            present.set(node.index(), machine != null && !machine.hasLeft());
         }
         SimPaths paths = network.paths();
         return new OverlayGraph(edges, present, (from, to) -> paths.rtt(from, to) / 2);
@@ -77,7 +77,7 @@ final class OverlayCheck {
         IntSummaryStatistics sizes = new IntSummaryStatistics();
         for (SimNode node : network.nodes()) {
             HyParView machine = node.machine();
-            if (machine != null && !machine.left()) {
+            if (machine != null && !machine.hasLeft()) {
                 sizes.accept(size.applyAsInt(machine));
             }
         }

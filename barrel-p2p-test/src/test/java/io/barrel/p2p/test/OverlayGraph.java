@@ -124,8 +124,8 @@ public final class OverlayGraph {
 
     /** When each node receives a message, if only the network takes time (Dijkstra). */
     public Delivery delivery(int source) {
-        double[] heard = new double[edges.length];
-        Arrays.fill(heard, Double.POSITIVE_INFINITY);
+        double[] receivedAt = new double[edges.length];
+        Arrays.fill(receivedAt, Double.POSITIVE_INFINITY);
         PriorityQueue<Arrival> arrivals = new PriorityQueue<>();
         arrivals.add(new Arrival(source, 0));
         double sum = 0;
@@ -137,16 +137,16 @@ public final class OverlayGraph {
                 return new Delivery(sum / reached, last);
             }
             int node = arrival.node;
-            if (heard[node] <= arrival.time) {
+            if (receivedAt[node] <= arrival.time) {
                 continue;
             }
-            heard[node] = arrival.time;
+            receivedAt[node] = arrival.time;
             sum += arrival.time;
             last = arrival.time;
             reached++;
             for (int peer : out(node)) {
                 double time = arrival.time + times.millis(node, peer);
-                if (present.get(peer) && time < heard[peer]) {
+                if (present.get(peer) && time < receivedAt[peer]) {
                     arrivals.add(new Arrival(peer, time));
                 }
             }
@@ -261,7 +261,7 @@ public final class OverlayGraph {
         order[found++] = start;
         for (int next = 0; next < found; next++) {
             for (int peer : out(order[next])) {
-                if (left.get(peer) && leads(peer, order[next])) {
+                if (left.get(peer) && hasEdge(peer, order[next])) {
                     left.clear(peer);
                     order[found++] = peer;
                 }
@@ -282,7 +282,7 @@ public final class OverlayGraph {
         return across;
     }
 
-    private boolean leads(int from, int to) {
+    private boolean hasEdge(int from, int to) {
         for (int peer : out(from)) {
             if (peer == to) {
                 return true;

@@ -42,7 +42,7 @@ class OverlayGraphTests {
     }
 
     @Test
-    void nodeThatTakesNoPartNeitherHearsNorPassesOn() {
+    void absentNodeNeitherReceivesNorForwards() {
         OverlayGraph broken = graph(new int[][] {{1}, {0, 2}, {1, 3}, {2}}, 1);
         assertThat(broken.size()).isEqualTo(3);
         assertThat(broken.flood(0).reached()).isEqualTo(1);

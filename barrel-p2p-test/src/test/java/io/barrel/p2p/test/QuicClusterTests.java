@@ -128,7 +128,7 @@ class QuicClusterTests {
     }
 
     @Test
-    void pausedNodeStandsStillAndComesBackWhenItGoesOn() {
+    void pausedNodeIsSilentAndRejoinsWhenResumed() {
         try (QuicCluster cluster = patient(2)) {
             cluster.awaitConnected();
             TestNode paused = cluster.node(1);

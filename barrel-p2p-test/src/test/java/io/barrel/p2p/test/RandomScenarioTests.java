@@ -74,20 +74,20 @@ class RandomScenarioTests {
 
     /** Rosters, services and maps are the same and right, each broadcast is heard once, and no event lied meanwhile. */
     @Test
-    void whateverHappensAllNodesEndWithOneTruth() {
-        play(seeds(WHOLE_SEEDS, WHOLE_REGRESSIONS), WholeScenario::new);
+    void allNodesConvergeUnderRandomFaults() {
+        play(seeds(WHOLE_SEEDS, WHOLE_REGRESSIONS), FullStackScenario::new);
     }
 
     /** Each message is handled once at most and in its order, each call ends once, and everybody answers everybody in the end. */
     @Test
     void messagesKeepTheirPromises() {
-        play(seeds(WHOLE_SEEDS), TalkingScenario::new);
+        play(seeds(WHOLE_SEEDS), MessagingScenario::new);
     }
 
     /** Fences only rise, and in the end each seat has one holder, whom all nodes know. */
     @Test
     void claimsEndWithOneHolderOfEachSeat() {
-        play(seeds(CLAIM_SEEDS, CLAIM_REGRESSION), ClaimingScenario::new);
+        play(seeds(CLAIM_SEEDS, CLAIM_REGRESSION), ClaimScenario::new);
     }
 
     /** All nodes read the same, and nothing of those that are gone. */

@@ -77,7 +77,7 @@ class RelayedLinkTests {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String ask(TestNode from, TestNode to) {
+    private static String request(TestNode from, TestNode to) {
         ByteBuffer reply = get(from.p2p().messaging().request(to.name(), "name", bytes(""), TIMEOUT));
         return StandardCharsets.UTF_8.decode(reply).toString();
     }
@@ -107,8 +107,8 @@ class RelayedLinkTests {
             TestNode other = cluster.node(2);
             cutBetween(cluster, one, other);
 
-            assertThat(ask(one, other)).isEqualTo(one.name() + " to " + other.name());
-            assertThat(ask(other, one)).isEqualTo(other.name() + " to " + one.name());
+            assertThat(request(one, other)).isEqualTo(one.name() + " to " + other.name());
+            assertThat(request(other, one)).isEqualTo(other.name() + " to " + one.name());
             assertThat(via(one, other))
                     .hasSize(1)
                     .isSubsetOf(cluster.node(0).name(), cluster.node(3).name());
@@ -118,18 +118,18 @@ class RelayedLinkTests {
             cluster.heal();
             cluster.await(
                     () -> connection(one, other).isPresent() && via(one, other).isEmpty(), PATIENCE);
-            assertThat(ask(one, other)).isEqualTo(one.name() + " to " + other.name());
+            assertThat(request(one, other)).isEqualTo(one.name() + " to " + other.name());
         }
     }
 
     @Test
-    void linkOverOthersIsMadeAnewOverThemWhenTheCertificateIsRotated() {
+    void relayedLinkIsRenewedOverRelaysWhenTheCertificateIsRotated() {
         RelayConfig calm = new RelayConfig(256, Duration.ofMinutes(1), 32);
         try (QuicCluster cluster = cluster(3, calm)) {
             TestNode one = cluster.node(1);
             TestNode other = cluster.node(2);
             cutBetween(cluster, one, other);
-            ask(one, other);
+            request(one, other);
             List<NodeId> via = via(one, other);
 
             // Before it: links may be made again before the call returns.
@@ -141,8 +141,8 @@ class RelayedLinkTests {
                             && isNewer(other, one, before)
                             && isNewer(one, cluster.node(0), before),
                     PATIENCE);
-            assertThat(ask(one, other)).isEqualTo(one.name() + " to " + other.name());
-            assertThat(ask(other, one)).isEqualTo(other.name() + " to " + one.name());
+            assertThat(request(one, other)).isEqualTo(one.name() + " to " + other.name());
+            assertThat(request(other, one)).isEqualTo(other.name() + " to " + one.name());
             assertThat(via(one, other)).isEqualTo(via).isNotEmpty();
         }
     }
@@ -159,7 +159,7 @@ class RelayedLinkTests {
             TestNode one = cluster.node(1);
             TestNode other = cluster.node(2);
             cutBetween(cluster, one, other);
-            ask(one, other);
+            request(one, other);
             NodeId first = via(one, other).get(0);
             TestNode relay = cluster.nodes().stream()
                     .filter(node -> node.name().equals(first))
@@ -168,7 +168,7 @@ class RelayedLinkTests {
 
             cluster.crash(relay);
 
-            assertThat(ask(one, other)).isEqualTo(one.name() + " to " + other.name());
+            assertThat(request(one, other)).isEqualTo(one.name() + " to " + other.name());
             assertThat(via(one, other)).hasSize(1).doesNotContain(first);
         }
     }
@@ -212,7 +212,7 @@ class RelayedLinkTests {
             MeterRegistry meters = new SimpleMeterRegistry();
             one.p2p().metrics().bindTo(meters);
             cutBetween(cluster, one, other);
-            ask(one, other);
+            request(one, other);
             Messaging messaging = one.p2p().messaging();
             ConcurrentLinkedQueue<CompletionStage<Void>> sent = new ConcurrentLinkedQueue<>();
 

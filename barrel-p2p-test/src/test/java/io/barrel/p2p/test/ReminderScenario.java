@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Cancelled;
@@ -24,7 +24,7 @@ final class ReminderScenario {
     private final long seed;
     private final SplittableRandom random;
     private final SimCluster cluster;
-    private final ReminderWatch watch;
+    private final ReminderWorkload watch;
     private final Set<Integer> paused = new HashSet<>();
 
     /** Those that somebody tried to cancel: whether they come is not certain. */
@@ -40,11 +40,11 @@ final class ReminderScenario {
         random = new SplittableRandom(seed);
         cluster = SimCluster.of(NODES)
                 .seed(seed)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofSeconds(30))
                 .loss(random.nextInt(3) * 0.01);
-        watch = new ReminderWatch(cluster, Duration.ofMillis(50 + random.nextInt(500)));
+        watch = new ReminderWorkload(cluster, Duration.ofMillis(50 + random.nextInt(500)));
     }
 
     static void play(long seed) {
@@ -84,7 +84,7 @@ final class ReminderScenario {
         settle(random.nextInt(2_000));
         String name = "r" + random.nextInt(scheduled);
         doubtful.add(name);
-        watch.client(anyUp()).cancel(ReminderWatch.TOPIC, name).thenAccept(what -> {
+        watch.client(anyUp()).cancel(ReminderWorkload.TOPIC, name).thenAccept(what -> {
             if (what != Cancelled.NOT_FOUND) {
                 cancelled.add(name);
             }
@@ -152,7 +152,7 @@ final class ReminderScenario {
                 .as("none comes late after %s, seed %s", after, seed)
                 .hasSize(before);
         for (int node = 0; node < NODES; node++) {
-            assertThat(watch.client(node).list(ReminderWatch.TOPIC))
+            assertThat(watch.client(node).list(ReminderWorkload.TOPIC))
                     .as("what node %s knows after %s, seed %s", node, after, seed)
                     .noneMatch(status -> cancelled.contains(status.name()))
                     .allMatch(status -> status.next().isEmpty());

@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Cancelled;
@@ -11,7 +11,7 @@ import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ReminderStatus;
-import io.barrel.p2p.test.ReminderWatch.Run;
+import io.barrel.p2p.test.ReminderWorkload.Run;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,10 +30,10 @@ class ReminderSimTests {
 
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(28)
-            .whole(SimSettings.DEFAULT)
+            .fullStack(SimSettings.DEFAULT)
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
-    private final ReminderWatch watch = new ReminderWatch(cluster, Duration.ofMillis(200));
+    private final ReminderWorkload watch = new ReminderWorkload(cluster, Duration.ofMillis(200));
 
     private void handleAll() {
         for (int node = 0; node < NODES; node++) {
@@ -55,7 +55,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void eachComesOnceAndInTimeInACalmCluster() {
+    void eachReminderFiresOnceAndInTimeInAStableCluster() {
         handleAll();
         schedule(500, Duration.ofMinutes(1));
         cluster.settle(Duration.ofMinutes(2));
@@ -65,7 +65,7 @@ class ReminderSimTests {
             assertThat(cluster.protocols().wallMillis(run.node) - cluster.now() + run.begun - due)
                     .isBetween(0L, 250L);
         });
-        assertThat(watch.doubles()).isEmpty();
+        assertThat(watch.duplicates()).isEmpty();
         assertThat(watch.missing()).isEmpty();
         assertThat(watch.runs()).extracting(run -> run.node).contains(0, 1, 2, 3, 4);
     }
@@ -80,7 +80,7 @@ class ReminderSimTests {
         watch.start(0);
         cluster.settle(Duration.ofSeconds(30));
         for (int node = 0; node < NODES; node++) {
-            assertThat(watch.client(node).status(ReminderWatch.TOPIC).lastRuns())
+            assertThat(watch.client(node).status(ReminderWorkload.TOPIC).lastRuns())
                     .extracting(JobRun::job)
                     .containsExactlyInAnyOrderElementsOf(
                             IntStream.range(10, 30).mapToObj(i -> "r" + i).toList());
@@ -101,7 +101,7 @@ class ReminderSimTests {
         cluster.settle(Duration.ofMinutes(2));
         assertThat(watch.acknowledged()).hasSizeGreaterThan(290);
         assertThat(watch.missing()).isEmpty();
-        assertThat(watch.doubles().values())
+        assertThat(watch.duplicates().values())
                 .allSatisfy(all -> assertThat(all)
                         .filteredOn(run -> run.ended != Long.MAX_VALUE)
                         .hasSize(1));
@@ -118,7 +118,7 @@ class ReminderSimTests {
         // From before the handlers begin to after the next time was written.
         cluster.settle(Duration.ofMillis(toTick + 9_700));
         for (int i = 0; i < 50; i++) {
-            watch.client(i % NODES).cancel(ReminderWatch.TOPIC, "r" + i);
+            watch.client(i % NODES).cancel(ReminderWorkload.TOPIC, "r" + i);
             cluster.settle(Duration.ofMillis(20));
         }
         cluster.settle(Duration.ofSeconds(2));
@@ -126,29 +126,33 @@ class ReminderSimTests {
         cluster.settle(Duration.ofMinutes(1));
         assertThat(watch.runsSince(cancelled)).isEmpty();
         for (int node = 0; node < NODES; node++) {
-            assertThat(watch.client(node).list(ReminderWatch.TOPIC)).isEmpty();
+            assertThat(watch.client(node).list(ReminderWorkload.TOPIC)).isEmpty();
         }
     }
 
     @Test
-    void whoCancelsIsToldWhatItDid() {
+    void cancelReportsItsOutcome() {
         handleAll();
         watch.schedule(1, "later", Reminder.in(Duration.ofHours(1)));
         watch.schedule(1, "now", Reminder.in(Duration.ZERO));
         cluster.settle(Duration.ofMillis(100));
-        CompletionStage<Cancelled> running = watch.client(2).cancel(ReminderWatch.TOPIC, "now");
+        CompletionStage<Cancelled> running = watch.client(2).cancel(ReminderWorkload.TOPIC, "now");
         assertThat(await(running)).isEqualTo(Cancelled.RUNNING);
-        assertThat(await(watch.client(2).cancel(ReminderWatch.TOPIC, "later"))).isEqualTo(Cancelled.WAITING);
-        assertThat(await(watch.client(2).cancel(ReminderWatch.TOPIC, "later"))).isEqualTo(Cancelled.NOT_FOUND);
-        assertThat(await(watch.client(2).cancel(ReminderWatch.TOPIC, "never"))).isEqualTo(Cancelled.NOT_FOUND);
+        assertThat(await(watch.client(2).cancel(ReminderWorkload.TOPIC, "later")))
+                .isEqualTo(Cancelled.WAITING);
+        assertThat(await(watch.client(2).cancel(ReminderWorkload.TOPIC, "later")))
+                .isEqualTo(Cancelled.NOT_FOUND);
+        assertThat(await(watch.client(2).cancel(ReminderWorkload.TOPIC, "never")))
+                .isEqualTo(Cancelled.NOT_FOUND);
     }
 
     @Test
-    void oneThatSomebodyHasComeEarlyDoesNotComeAgain() {
+    void reminderFiredEarlyDoesNotFireAgain() {
         handleAll();
         watch.schedule(1, "early", Reminder.in(Duration.ofHours(1)));
         cluster.settle(Duration.ofSeconds(1));
-        assertThat(await(watch.client(2).comeNow(ReminderWatch.TOPIC, "early"))).isTrue();
+        assertThat(await(watch.client(2).comeNow(ReminderWorkload.TOPIC, "early")))
+                .isTrue();
         assertThat(watch.runs()).hasSize(1);
         cluster.settle(Duration.ofHours(2));
         assertThat(watch.runs()).hasSize(1);
@@ -162,7 +166,7 @@ class ReminderSimTests {
         schedule(20, Duration.ofSeconds(10));
         cluster.settle(Duration.ofMinutes(1));
         assertThat(watch.runs()).isEmpty();
-        assertThat(watch.client(4).list(ReminderWatch.TOPIC)).hasSize(20);
+        assertThat(watch.client(4).list(ReminderWorkload.TOPIC)).hasSize(20);
         watch.handle(3);
         cluster.settle(Duration.ofSeconds(30));
         assertThat(watch.missing()).isEmpty();
@@ -170,7 +174,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void everyNodeTellsEachTimeThatNobodyHandlesATopicAnyMore() {
+    void everyNodeReportsEachTimeATopicBecomesUnattended() {
         for (int node = 0; node < NODES; node++) {
             watch.start(node);
         }
@@ -186,7 +190,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void whoHandlesATopicNoLongerGetsNone() {
+    void closedHandlerGetsNoReminders() {
         handleAll();
         schedule(100, Duration.ofSeconds(30));
         cluster.settle(Duration.ofSeconds(15));
@@ -196,7 +200,7 @@ class ReminderSimTests {
         cluster.settle(Duration.ofMinutes(1));
         assertThat(watch.runsSince(closed)).isNotEmpty().noneMatch(run -> run.node == 2);
         assertThat(watch.missing()).isEmpty();
-        assertThat(watch.doubles()).isEmpty();
+        assertThat(watch.duplicates()).isEmpty();
     }
 
     @Test
@@ -215,7 +219,7 @@ class ReminderSimTests {
         cluster.settle(Duration.ofMinutes(2));
         List<Run> runs = watch.runsSince(restarted);
         assertThat(watch.missing()).isEmpty();
-        assertThat(watch.doubles()).isEmpty();
+        assertThat(watch.duplicates()).isEmpty();
         assertThat(runs).hasSize(600 - before).allMatch(run -> run.begun >= restarted + 10_000);
         for (int node = 0; node < NODES; node++) {
             int on = node;
@@ -224,7 +228,7 @@ class ReminderSimTests {
     }
 
     @Test
-    void oneThatEndsItsNodesIsGivenUpAndKeptUntilSomebodyRetriesIt() {
+    void reminderThatKillsItsNodesFailsAndIsKeptUntilRetried() {
         handleAll();
         watch.schedule(0, "poison", Reminder.in(Duration.ofSeconds(1)));
         for (int i = 0; i < 3; i++) {
@@ -236,22 +240,22 @@ class ReminderSimTests {
         cluster.settle(Duration.ofHours(1));
         assertThat(watch.runs()).hasSize(3);
         int up = cluster.up().get(0);
-        assertThat(watch.client(up).find(ReminderWatch.TOPIC, "poison")).hasValueSatisfying(status -> {
+        assertThat(watch.client(up).find(ReminderWorkload.TOPIC, "poison")).hasValueSatisfying(status -> {
             assertThat(status.isFailed()).isTrue();
             assertThat(status.next()).isEmpty();
             assertThat(status.lastFailure().flatMap(run -> run.error()))
                     .hasValueSatisfying(error -> assertThat(error).contains("3 times"));
         });
-        assertThat(await(watch.client(up).comeNow(ReminderWatch.TOPIC, "poison")))
+        assertThat(await(watch.client(up).comeNow(ReminderWorkload.TOPIC, "poison")))
                 .isTrue();
         cluster.settle(Duration.ofSeconds(10));
         assertThat(watch.runs()).hasSize(4);
         assertThat(watch.runs().get(3).occurrence.id())
                 .isEqualTo(watch.runs().get(0).occurrence.id());
-        assertThat(watch.client(up).find(ReminderWatch.TOPIC, "poison"))
+        assertThat(watch.client(up).find(ReminderWorkload.TOPIC, "poison"))
                 .hasValueSatisfying(status -> assertThat(status.isFailed()).isFalse());
         cluster.settle(Duration.ofMinutes(15));
-        assertThat(watch.client(up).find(ReminderWatch.TOPIC, "poison")).isEmpty();
+        assertThat(watch.client(up).find(ReminderWorkload.TOPIC, "poison")).isEmpty();
     }
 
     @Test
@@ -261,9 +265,9 @@ class ReminderSimTests {
         watch.schedule(0, "cancelled", Reminder.in(Duration.ofDays(2)));
         watch.schedule(0, "kept", Reminder.in(Duration.ofDays(4)));
         cluster.settle(Duration.ofMinutes(2)).crash(node(4)).settle(Duration.ofSeconds(10));
-        watch.client(1).cancel(ReminderWatch.TOPIC, "cancelled");
+        watch.client(1).cancel(ReminderWorkload.TOPIC, "cancelled");
         cluster.settle(Duration.ofHours(30));
-        assertThat(watch.client(1).list(ReminderWatch.TOPIC))
+        assertThat(watch.client(1).list(ReminderWorkload.TOPIC))
                 .extracting(ReminderStatus::name)
                 .containsExactly("kept");
         long back = cluster.now();
@@ -272,7 +276,7 @@ class ReminderSimTests {
         cluster.settle(Duration.ofMinutes(5));
         assertThat(watch.runsSince(back)).isEmpty();
         for (int node = 0; node < NODES; node++) {
-            assertThat(watch.client(node).list(ReminderWatch.TOPIC))
+            assertThat(watch.client(node).list(ReminderWorkload.TOPIC))
                     .extracting(ReminderStatus::name)
                     .containsExactly("kept");
         }
@@ -302,7 +306,7 @@ class ReminderSimTests {
         watch.schedule(3, "early", Reminder.in(Duration.ofMinutes(10)));
         cluster.settle(Duration.ofMinutes(2)).protocols().clock(3, Duration.ZERO);
         cluster.settle(Duration.ofMinutes(5));
-        assertThat(watch.client(0).find(ReminderWatch.TOPIC, "early")).isPresent();
+        assertThat(watch.client(0).find(ReminderWorkload.TOPIC, "early")).isPresent();
         cluster.settle(Duration.ofHours(6));
         assertThat(watch.acknowledged()).containsExactly("early");
         assertThat(watch.missing()).isEmpty();
@@ -338,7 +342,7 @@ class ReminderSimTests {
         handleAll();
         schedule(100, Duration.ofMinutes(2));
         cluster.settle(Duration.ofSeconds(10)).partition(range(0, 2)).settle(Duration.ofMinutes(3));
-        assertThat(watch.doubles().values()).hasSizeGreaterThan(50).allMatch(runs -> runs.size() == 2);
+        assertThat(watch.duplicates().values()).hasSizeGreaterThan(50).allMatch(runs -> runs.size() == 2);
         cluster.heal();
         long healed = cluster.now();
         cluster.settle(Duration.ofMinutes(2));

@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.map.ReplicatedMap;
@@ -19,7 +19,7 @@ class ReplicatedMapSimTests {
 
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(5)
-            .whole(SimSettings.DEFAULT)
+            .fullStack(SimSettings.DEFAULT)
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
 

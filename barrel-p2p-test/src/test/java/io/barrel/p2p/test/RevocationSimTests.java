@@ -1,14 +1,14 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.NodeRevoked;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.security.NodeIdentity;
 import io.barrel.p2p.wire.NodeId;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -29,7 +29,7 @@ class RevocationSimTests {
     private static final NodeIdentity STRANGER = NodeIdentity.generate(new SecureRandom());
 
     private final Set<Integer> told = new TreeSet<>();
-    private final SimCluster cluster = SimCluster.of(NODES).seed(11).whole(SimSettings.DEFAULT);
+    private final SimCluster cluster = SimCluster.of(NODES).seed(11).fullStack(SimSettings.DEFAULT);
 
     RevocationSimTests() {
         cluster.protocols().revokers(Set.of(ADMIN.publicKey().fingerprint()));
@@ -51,7 +51,7 @@ class RevocationSimTests {
     /** Nobody that honours it has an edge to the revoked node, or remembers it. */
     private void assertBarred() {
         IntStream.range(0, NODES).filter(index -> index != THIEF).forEach(index -> {
-            assertThat(cluster.protocols().revocations(index).node(NAME))
+            assertThat(cluster.protocols().revocations(index).isNodeRevoked(NAME))
                     .as("node %d", index)
                     .isTrue();
             assertThat(cluster.hasActive(index, THIEF)).as("node %d", index).isFalse();
@@ -83,7 +83,8 @@ class RevocationSimTests {
         cluster.partition(range(0, 10)).settle(Duration.ofMinutes(2));
         revoke(3, ADMIN);
         cluster.settle(Duration.ofMinutes(1));
-        assertThat(cluster.protocols().revocations(THIEF - 1).node(NAME)).isFalse();
+        assertThat(cluster.protocols().revocations(THIEF - 1).isNodeRevoked(NAME))
+                .isFalse();
 
         cluster.heal().settle(Duration.ofMinutes(20));
 
@@ -103,7 +104,7 @@ class RevocationSimTests {
     }
 
     @Test
-    void whoWasDownWhenItWasSaidLearnsOfIt() {
+    void nodeThatWasDownLearnsOfTheRevocation() {
         cluster.crash(node(8)).settle(Duration.ofSeconds(10));
         revoke(3, ADMIN);
         cluster.settle(Duration.ofMinutes(1));
@@ -114,12 +115,12 @@ class RevocationSimTests {
     }
 
     @Test
-    void theWordOfAMemberThatIsNoRevokerCountsWithItselfAlone() {
+    void revocationByANonRevokerAppliesOnlyLocally() {
         revoke(3, STRANGER);
         cluster.settle(Duration.ofMinutes(5));
 
         assertThat(IntStream.range(0, NODES)
-                        .filter(index -> cluster.protocols().revocations(index).node(NAME)))
+                        .filter(index -> cluster.protocols().revocations(index).isNodeRevoked(NAME)))
                 .containsExactly(3);
         assertThat(cluster.hasActive(3, THIEF)).isFalse();
         assertThat(cluster.connected()).isTrue();
@@ -133,8 +134,8 @@ class RevocationSimTests {
         revoke(4, ADMIN);
         cluster.settle(Duration.ofMinutes(1));
 
-        assertThat(cluster.protocols().revocations(THIEF).node(NAME)).isFalse();
-        assertThat(cluster.protocols().machine(THIEF).membership().left()).isFalse();
+        assertThat(cluster.protocols().revocations(THIEF).isNodeRevoked(NAME)).isFalse();
+        assertThat(cluster.protocols().machine(THIEF).membership().hasLeft()).isFalse();
         assertThat(cluster.views(THIEF).active()).isEmpty();
     }
 }

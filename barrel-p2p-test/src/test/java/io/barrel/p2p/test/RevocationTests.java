@@ -153,7 +153,7 @@ class RevocationTests {
     }
 
     @Test
-    void anOperatorsPinLetsItInAgainForGoodUntilItIsRevokedAnew() throws Exception {
+    void operatorsPinReadmitsItUntilItIsRevokedAgain() throws Exception {
         try (InMemoryCluster cluster = cluster(List.of(administrator()))) {
             cluster.awaitConnected();
             PublicKey key = cluster.node(ADMIN)
@@ -228,7 +228,7 @@ class RevocationTests {
     }
 
     @Test
-    void whoWasAwayLearnsOfItWhenItIsBack() throws Exception {
+    void nodeThatWasAwayLearnsOfTheRevocation() throws Exception {
         try (InMemoryCluster cluster = cluster(List.of(administrator()))) {
             cluster.awaitConnected();
             TestNode away = cluster.node(2);

@@ -1,7 +1,7 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.MemberDown;
@@ -9,10 +9,10 @@ import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.membership.ViewState;
-import io.barrel.p2p.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.hyparview.ViewState;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
@@ -37,10 +37,10 @@ class RosterSimTests {
     /** Silence of 1.5 s and a redial of at least half a second, as real links have them. */
     private static final SimTimes TIMES = new SimTimes(1, 20, 2_000, 2_500, 1_000, 3_000, 30_000);
 
-    private final Told told = new Told();
+    private final Recorder told = new Recorder();
 
     /** What nodes told of members, and the broadcasts they delivered. */
-    private static final class Told implements SimProtocols.Listener {
+    private static final class Recorder implements SimProtocols.Listener {
 
         private final List<String> downs = new ArrayList<>();
         private final List<String> ups = new ArrayList<>();
@@ -68,7 +68,7 @@ class RosterSimTests {
         SimCluster cluster = SimCluster.of(NODES)
                 .seed(seed)
                 .times(TIMES)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofMinutes(3));
         cluster.protocols().listen(told);
@@ -92,7 +92,7 @@ class RosterSimTests {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void broadcastIsDeliveredOnceToEachNodeAndAtRestNothingIsSaid(long seed) {
+    void broadcastIsDeliveredOnceToEachNodeAndAnIdleClusterIsSilent(long seed) {
         SimCluster cluster = joined(seed);
 
         cluster.protocols().publish(7, "topic", new byte[] {1});
@@ -124,7 +124,7 @@ class RosterSimTests {
     }
 
     @Test
-    void nodeThatLeavesIsHeardEvenIfNoBranchOfTheTreeEndsThere() {
+    void leaveSpreadsEvenIfNoBranchOfTheTreeEndsThere() {
         SimCluster cluster = joined(1);
         for (ViewState.Active active : cluster.views(4).active()) {
             GossipFrame prune = new GossipFrame(active.edge(), new GossipMessage.Prune());
@@ -214,9 +214,9 @@ class RosterSimTests {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void halvesThatWereApartAgreeAgain(long seed) {
+    void sidesConvergeAfterAPartition(long seed) {
         SimCluster cluster = joined(seed);
-        cluster.partition(NodeChoice.half()).settle(Duration.ofMinutes(3));
+        cluster.partition(NodeSelector.half()).settle(Duration.ofMinutes(3));
         for (int index : cluster.up()) {
             assertThat(statuses(cluster, index).values())
                     .as("of node %d", index)

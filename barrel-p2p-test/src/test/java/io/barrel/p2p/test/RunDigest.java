@@ -1,16 +1,16 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.error.UnhandledCaseException;
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.machine.ProtocolInput;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.membership.MembershipInput;
-import io.barrel.p2p.membership.MembershipMessage;
-import io.barrel.p2p.messaging.MessageFrame;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.relay.RelayMessage;
-import io.barrel.p2p.replica.ReplicaFrame;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.ProtocolInput;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.relay.RelayMessage;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.test.WorkingNodes.Run;
+import io.barrel.p2p.test.BlockingJobNodes.Run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class RunFailoverTests {
         throw new IllegalStateException("an old version");
     };
 
-    private final WorkingNodes nodes = new WorkingNodes(3);
+    private final BlockingJobNodes nodes = new BlockingJobNodes(3);
     private final List<String> done = new ArrayList<>();
 
     @AfterEach
@@ -40,7 +40,7 @@ class RunFailoverTests {
     }
 
     private void remind(int count, int attempts) {
-        nodes.pass(10);
+        nodes.advance(10);
         for (int i = 0; i < count; i++) {
             nodes.await(nodes.at(0)
                     .reminders
@@ -67,7 +67,7 @@ class RunFailoverTests {
         Run first = nodes.lastRun();
 
         nodes.stop(first.node);
-        nodes.pass(35);
+        nodes.advance(35);
 
         assertThat(done).containsExactly(first.occurrence.id());
         assertThat(nodes.runs.get(1).occurrence.attempt()).isEqualTo(1);
@@ -88,7 +88,7 @@ class RunFailoverTests {
         have(2, false, THROWS);
 
         remind(20, 3);
-        nodes.pass(6);
+        nodes.advance(6);
 
         assertThat(done).hasSize(20).doesNotHaveDuplicates();
     }
@@ -102,7 +102,7 @@ class RunFailoverTests {
         });
 
         remind(30, 2);
-        nodes.pass(65);
+        nodes.advance(65);
 
         assertThat(done).hasSize(30).doesNotHaveDuplicates();
     }
@@ -117,7 +117,7 @@ class RunFailoverTests {
         }));
         nodes.until(() -> !nodes.runs.isEmpty());
 
-        nodes.pass(20);
+        nodes.advance(20);
 
         assertThat(nodes.runs.get(9).occurrence.attempt()).isEqualTo(10);
         assertThat(done).isNotEmpty();
@@ -129,11 +129,11 @@ class RunFailoverTests {
         nodes.at(0).reminders.handle("topic", occurrence -> nodes.work(Duration.ofMinutes(1)));
         nodes.at(0).reminders.handle("other", occurrence -> done.add(occurrence.job()));
         remind(30, 1);
-        nodes.pass(4);
+        nodes.advance(4);
         int ticks = nodes.runs.size();
 
         nodes.await(nodes.at(0).reminders.schedule("other", "soon", Reminder.in(Duration.ofSeconds(1))));
-        nodes.pass(10);
+        nodes.advance(10);
 
         assertThat(done).containsExactly("soon");
         assertThat(nodes.runs.size() - ticks).isGreaterThanOrEqualTo(5);
@@ -154,11 +154,11 @@ class RunFailoverTests {
     @Test
     void attemptIsNotLostWithTheNodeThatWasToMakeIt() {
         have(0, true, THROWS);
-        nodes.pass(5);
+        nodes.advance(5);
         have(1, true, THROWS);
         nodes.until(() -> !nodes.runs.isEmpty());
         nodes.cluster.crash(node(1));
-        nodes.pass(12);
+        nodes.advance(12);
 
         assertThat(nodes.runs).hasSizeGreaterThan(1).allMatch(run -> run.node == 0);
     }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.node;
 
 import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.event.MemberSuspected;
@@ -48,7 +48,7 @@ public final class ScaleDown implements SimProtocols.Listener {
         cluster.protocols().listen(run);
         SplittableRandom random = new SplittableRandom(seed);
         Map<Integer, List<Integer>> agenda = new TreeMap<>();
-        List<Integer> chosen = NodeChoice.any(leavers + victims).of(cluster);
+        List<Integer> chosen = NodeSelector.any(leavers + victims).of(cluster);
         chosen.forEach(index -> agenda.computeIfAbsent(random.nextInt(within / STEP), key -> new ArrayList<>())
                 .add(index));
         Set<Integer> doomed = new HashSet<>(chosen.subList(0, victims));

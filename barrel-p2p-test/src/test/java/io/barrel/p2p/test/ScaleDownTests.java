@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
+import static io.barrel.p2p.test.NodeSelector.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.membership.HyParViewConfig;
@@ -33,7 +33,7 @@ class ScaleDownTests {
         "10, 8, 0, 10, 7",
         "10, 5, 3, 10, 8"
     })
-    void whoStaysKnowsWhoLeft(int nodes, int leavers, int victims, int within, long seed) {
+    void remainingNodesLearnOfEachLeave(int nodes, int leavers, int victims, int within, long seed) {
         watch(nodes, HyParViewConfig.DEFAULT, leavers, victims, within, seed);
     }
 
@@ -49,7 +49,7 @@ class ScaleDownTests {
                 .seed(seed)
                 .config(config)
                 .times(TIMES)
-                .whole(SimSettings.DEFAULT.withAcquaintance())
+                .fullStack(SimSettings.DEFAULT.withPrefilledRosters())
                 .joinedThrough(first())
                 .settle(Duration.ofSeconds(20));
 

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.any;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.any;
+import static io.barrel.p2p.test.NodeSelector.node;
 
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ class Scenario {
     private final SplittableRandom random;
     private final SimCluster cluster;
     private final int size;
-    private final StringBuilder story = new StringBuilder();
+    private final StringBuilder trace = new StringBuilder();
 
     Scenario(long seed) {
         this(seed, cluster -> cluster);
@@ -44,10 +44,10 @@ class Scenario {
             cluster.settle(Duration.ofMillis(pause()));
         }
         boolean everybodyReturns = random.nextBoolean();
-        NodeChoice returning = nodes -> all().of(nodes).stream()
+        NodeSelector returning = nodes -> all().of(nodes).stream()
                 .filter(index -> everybodyReturns || !nodes.hasLeft(index))
                 .toList();
-        mend();
+        heal();
         return cluster.start(returning).settle(Duration.ofMinutes(5));
     }
 
@@ -59,7 +59,7 @@ class Scenario {
     }
 
     /** Ends what would go on otherwise. */
-    void mend() {
+    void heal() {
         cluster.heal();
     }
 
@@ -75,7 +75,7 @@ class Scenario {
         int one = random.nextInt(size);
         int other = (one + 1 + random.nextInt(size - 1)) % size;
         int what = random.nextInt(10);
-        tell(what, one, other);
+        addToTrace(what, one, other);
         switch (what) {
             case 0, 1 -> cluster.crash(node(one));
             case 2, 3 -> cluster.start(node(one));
@@ -97,8 +97,8 @@ class Scenario {
         cluster.leave(node(index));
     }
 
-    void tell(int what, int one, int other) {
-        story.append(' ')
+    void addToTrace(int what, int one, int other) {
+        trace.append(' ')
                 .append(what)
                 .append('(')
                 .append(one)
@@ -121,6 +121,6 @@ class Scenario {
 
     @Override
     public String toString() {
-        return size + " nodes:" + story;
+        return size + " nodes:" + trace;
     }
 }

@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.JobOptions;
@@ -29,18 +29,18 @@ final class ScheduleScenario {
 
     private final SplittableRandom random;
     private final SimCluster cluster;
-    private final JobWatch watch;
+    private final JobWorkload watch;
     private final Set<Integer> paused = new HashSet<>();
 
     private ScheduleScenario(long seed) {
         random = new SplittableRandom(seed);
         cluster = SimCluster.of(NODES)
                 .seed(seed)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofSeconds(30))
                 .loss(random.nextInt(3) * 0.01);
-        watch = new JobWatch(cluster, Duration.ofMillis(50 + random.nextInt(500)));
+        watch = new JobWorkload(cluster, Duration.ofMillis(50 + random.nextInt(500)));
     }
 
     static void play(long seed) {
@@ -119,7 +119,7 @@ final class ScheduleScenario {
         settle(120_000);
         int before = watch.runs().size();
         settle(20_000);
-        List<JobWatch.Run> calm = watch.runs().subList(before, watch.runs().size());
+        List<JobWorkload.Run> calm = watch.runs().subList(before, watch.runs().size());
         assertThat(calm).as("runs in 20 s of calm, seed %s", seed).hasSizeBetween(19, 21);
         assertThat(watch.missing(EACH_SECOND))
                 .as("missing ticks, seed %s", seed)

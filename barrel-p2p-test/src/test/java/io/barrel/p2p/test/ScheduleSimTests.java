@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.JobOptions;
@@ -11,7 +11,7 @@ import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
-import io.barrel.p2p.test.JobWatch.Run;
+import io.barrel.p2p.test.JobWorkload.Run;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -30,10 +30,10 @@ class ScheduleSimTests {
 
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(27)
-            .whole(SimSettings.DEFAULT)
+            .fullStack(SimSettings.DEFAULT)
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
-    private final JobWatch watch = new JobWatch(cluster, Duration.ofMillis(200));
+    private final JobWorkload watch = new JobWorkload(cluster, Duration.ofMillis(200));
 
     private void startAll(Recurrence recurrence, JobOptions options) {
         for (int node = 0; node < NODES; node++) {
@@ -46,11 +46,11 @@ class ScheduleSimTests {
     }
 
     @Test
-    void eachTickRunsOnceInACalmCluster() {
+    void eachTickRunsOnceInAStableCluster() {
         startAll(EACH_SECOND, JobOptions.DEFAULT);
         cluster.settle(Duration.ofMinutes(2));
         assertThat(watch.runs()).hasSizeBetween(117, 120);
-        assertThat(watch.doubles()).isEmpty();
+        assertThat(watch.duplicates()).isEmpty();
         assertThat(watch.missing(EACH_SECOND)).isEmpty();
         assertThat(watch.runs())
                 .allSatisfy(run -> assertThat(run.occurrence.missed()).isZero());
@@ -69,7 +69,7 @@ class ScheduleSimTests {
         cluster.settle(Duration.ofSeconds(20));
         assertThat(watch.runs()).hasSizeGreaterThan(600);
         assertThat(watch.missing(EACH_SECOND)).isEmpty();
-        assertThat(watch.doublesOfWholeRuns()).isEmpty();
+        assertThat(watch.duplicatesOfCompletedRuns()).isEmpty();
     }
 
     @Test
@@ -96,7 +96,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void whoStandsStillIsReplacedAndEndsItsRunBesideTheOther() {
+    void pausedNodeIsReplacedAndFinishesItsRunConcurrently() {
         startAll(EACH_SECOND, ALL);
         cluster.settle(Duration.ofSeconds(10).plusMillis(100));
         int former = watch.lastRun().node;
@@ -104,18 +104,18 @@ class ScheduleSimTests {
         cluster.resume(node(former)).settle(Duration.ofSeconds(20));
         assertThat(watch.lastRun().node).isNotEqualTo(former);
         assertThat(watch.missing(EACH_SECOND)).isEmpty();
-        assertThat(watch.doubles()).hasSizeLessThanOrEqualTo(1);
+        assertThat(watch.duplicates()).hasSizeLessThanOrEqualTo(1);
     }
 
     @Test
     void halvesRunEachTickOnceEachAndNoneAgainWhenTheyMeet() {
         startAll(EACH_SECOND, ALL);
         cluster.settle(Duration.ofSeconds(10)).partition(range(0, 2)).settle(Duration.ofMinutes(2));
-        assertThat(watch.doubles().values()).hasSizeGreaterThan(60).allMatch(runs -> runs.size() == 2);
+        assertThat(watch.duplicates().values()).hasSizeGreaterThan(60).allMatch(runs -> runs.size() == 2);
         cluster.heal().settle(Duration.ofSeconds(30));
         long healed = cluster.now();
         cluster.settle(Duration.ofMinutes(1));
-        assertThat(watch.doubles().values()).allMatch(runs -> runs.size() == 2);
+        assertThat(watch.duplicates().values()).allMatch(runs -> runs.size() == 2);
         assertThat(watch.missing(EACH_SECOND)).isEmpty();
         assertThat(runsSince(healed)).hasSizeBetween(59, 61);
     }
@@ -135,7 +135,7 @@ class ScheduleSimTests {
     void jobGoesOnFromTheTickItHadReachedThoughAllWereKilled() {
         long restarted = restartAll(ALL);
         assertThat(watch.missing(EACH_MINUTE)).isEmpty();
-        assertThat(watch.doubles()).isEmpty();
+        assertThat(watch.duplicates()).isEmpty();
         assertThat(runsSince(restarted)).hasSizeBetween(14, 16);
     }
 
@@ -146,7 +146,7 @@ class ScheduleSimTests {
                 .hasSizeBetween(5, 7)
                 .first()
                 .satisfies(run -> assertThat(run.occurrence.missed()).isBetween(8, 10));
-        assertThat(watch.doubles()).isEmpty();
+        assertThat(watch.duplicates()).isEmpty();
     }
 
     @Test
@@ -185,7 +185,7 @@ class ScheduleSimTests {
     }
 
     @Test
-    void failedRunIsTriedAgainLaterAndLater() {
+    void failedRunIsRetriedWithBackoff() {
         for (int node = 0; node < NODES; node++) {
             watch.start(
                     node,

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.DownReason;
@@ -11,18 +11,18 @@ import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.event.ServiceUnregistered;
 import io.barrel.p2p.event.ServiceUpdated;
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.gossip.MessageId;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.ReplicaCodec;
-import io.barrel.p2p.replica.ReplicaEntry;
-import io.barrel.p2p.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
+import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.service.ServiceCommand;
 import io.barrel.p2p.roster.RosterConfig;
-import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.service.ServiceInstance;
-import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.nio.ByteBuffer;
@@ -42,15 +42,15 @@ class ServiceSimTests {
     /** For how long nodes remember a member that is gone; a day unless configured. */
     private static final Duration RETENTION = Duration.ofHours(1);
 
-    private final Told told = new Told();
+    private final Recorder told = new Recorder();
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(17)
-            .whole(settings())
+            .fullStack(settings())
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
 
     /** What nodes told of services. */
-    private static final class Told implements SimProtocols.Listener {
+    private static final class Recorder implements SimProtocols.Listener {
 
         private final Map<String, Integer> counts = new TreeMap<>();
         private final List<NodeOutput.Refused> refused = new ArrayList<>();
@@ -80,7 +80,7 @@ class ServiceSimTests {
                 RosterConfig.builder().deadRetention(RETENTION).build(),
                 usual.withRoster(),
                 usual.maps(),
-                usual.acquainted(),
+                usual.prefilledRosters(),
                 usual.idleMillis());
     }
 
@@ -90,11 +90,11 @@ class ServiceSimTests {
 
     private void offer(int node, String service) {
         cluster.protocols()
-                .inject(node, new NodeInput.Told(new ServiceCommand.Offer(service, Map.of("zone", "z" + node))));
+                .inject(node, new NodeInput.Execute(new ServiceCommand.Offer(service, Map.of("zone", "z" + node))));
     }
 
     private void withdraw(int node, String service) {
-        cluster.protocols().inject(node, new NodeInput.Told(new ServiceCommand.Withdraw(service)));
+        cluster.protocols().inject(node, new NodeInput.Execute(new ServiceCommand.Withdraw(service)));
     }
 
     private void seconds(int seconds) {
@@ -134,10 +134,10 @@ class ServiceSimTests {
     }
 
     @Test
-    void metadataIsReplacedAndThatIsToldOnce() {
+    void metadataUpdateIsPublishedOnce() {
         offer(3, PRICES);
         seconds(1);
-        cluster.protocols().inject(3, new NodeInput.Told(new ServiceCommand.Offer(PRICES, Map.of("zone", "other"))));
+        cluster.protocols().inject(3, new NodeInput.Execute(new ServiceCommand.Offer(PRICES, Map.of("zone", "other"))));
         seconds(1);
         assertThat(cluster.up())
                 .allSatisfy(node -> assertThat(
@@ -189,7 +189,7 @@ class ServiceSimTests {
     }
 
     @Test
-    void restartedMemberOffersWhatItsNewLifeOffers() {
+    void restartedMemberOffersOnlyTheServicesOfItsNewIncarnation() {
         offer(6, PRICES);
         seconds(1);
         cluster.crash(node(6)).start(node(6)).settle(Duration.ofMinutes(1));
@@ -200,7 +200,7 @@ class ServiceSimTests {
     }
 
     @Test
-    void whoJoinsLaterKnowsAll() {
+    void lateJoinerLearnsAllServices() {
         cluster.crash(node(19)).settle(Duration.ofMinutes(1));
         offer(2, PRICES);
         cluster.settle(Duration.ofMinutes(2)).start(node(19)).settle(Duration.ofSeconds(20));
@@ -208,7 +208,7 @@ class ServiceSimTests {
     }
 
     @Test
-    void halvesThatWereApartAgree() {
+    void sidesConvergeAfterAPartition() {
         offer(1, PRICES);
         offer(15, PRICES);
         seconds(1);
@@ -222,7 +222,7 @@ class ServiceSimTests {
     }
 
     @Test
-    void whoLeavesTakesItsServicesAlong() {
+    void servicesOfALeavingNodeAreRemoved() {
         offer(8, PRICES);
         seconds(1);
         cluster.leave(node(8)).settle(Duration.ofSeconds(5));

@@ -1,8 +1,8 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.claim.ClaimPort;
-import io.barrel.p2p.claim.Claims;
-import io.barrel.p2p.replica.ReplicatedPart;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -11,37 +11,37 @@ import java.util.concurrent.atomic.AtomicBoolean;
 abstract class SimApplication implements ClaimPort {
 
     final int node;
-    final int life;
+    final int incarnation;
     final Claims claims;
     private final SimCluster cluster;
 
     SimApplication(SimCluster cluster, int node) {
         this.cluster = cluster;
         this.node = node;
-        this.life = cluster.protocols().life(node);
+        this.incarnation = cluster.protocols().incarnation(node);
         this.claims = new Claims(() -> Optional.of(this));
         claims.runOn(this::soon);
     }
 
     /** Whether its node still runs. */
     final boolean isAlive() {
-        return cluster.isUp(node) && life == cluster.protocols().life(node);
+        return cluster.isUp(node) && incarnation == cluster.protocols().incarnation(node);
     }
 
     /** Another thread runs it. */
     final void soon(Runnable task) {
-        cluster.protocols().later(node, life, Duration.ofMillis(1), task);
+        cluster.protocols().later(node, incarnation, Duration.ofMillis(1), task);
     }
 
     @Override
-    public final <P extends ReplicatedPart> P part(String name, Class<P> type) {
-        return cluster.protocols().machine(node).part(name, type);
+    public final <P extends ReplicatedState> P state(String name, Class<P> type) {
+        return cluster.protocols().machine(node).state(name, type);
     }
 
     @Override
     public final Runnable schedule(long delayMillis, Runnable task) {
         AtomicBoolean cancelled = new AtomicBoolean();
-        cluster.protocols().later(node, life, Duration.ofMillis(delayMillis), () -> {
+        cluster.protocols().later(node, incarnation, Duration.ofMillis(delayMillis), () -> {
             if (!cancelled.get()) {
                 task.run();
             }

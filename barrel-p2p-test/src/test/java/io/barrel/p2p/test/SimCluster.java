@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.event.DownReason;
-import io.barrel.p2p.membership.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.ViewState;
 import io.barrel.p2p.membership.HyParViewConfig;
-import io.barrel.p2p.membership.ViewState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ public final class SimCluster {
     private SimTimes times = SimTimes.DEFAULT;
     private boolean checking;
     private @Nullable SimSettings settings;
-    private final List<Consumer<SimPaths>> ways = new ArrayList<>();
+    private final List<Consumer<SimPaths>> pathChanges = new ArrayList<>();
     private @Nullable SimNetwork network;
 
     private SimCluster(int size) {
@@ -67,7 +67,7 @@ public final class SimCluster {
     }
 
     /** Simulates full nodes, including gossip and roster, instead of HyParView only. */
-    public SimCluster whole(SimSettings newSettings) {
+    public SimCluster fullStack(SimSettings newSettings) {
         requireNotStarted();
         settings = newSettings;
         return this;
@@ -87,7 +87,7 @@ public final class SimCluster {
 
     /** Sets the latency between nodes. By default it is random for each message, as {@link #times} says. */
     public SimCluster latency(Latency latency) {
-        return ways(paths -> paths.latency(latency));
+        return changePaths(paths -> paths.latency(latency));
     }
 
     /**
@@ -97,22 +97,22 @@ public final class SimCluster {
      * @param probability from 0 to 1, 1 excluded
      */
     public SimCluster loss(double probability) {
-        return ways(paths -> paths.loss(probability));
+        return changePaths(paths -> paths.loss(probability));
     }
 
     /** Makes messages arrive twice with this probability, from now on. QUIC never does that. */
     public SimCluster duplication(double probability) {
-        return ways(paths -> paths.duplication(probability));
+        return changePaths(paths -> paths.duplication(probability));
     }
 
     /** Makes messages overtake others with this probability, from now on. QUIC never does that. */
     public SimCluster reordering(double probability) {
-        return ways(paths -> paths.reordering(probability));
+        return changePaths(paths -> paths.reordering(probability));
     }
 
-    private SimCluster ways(Consumer<SimPaths> change) {
+    private SimCluster changePaths(Consumer<SimPaths> change) {
         if (network == null) {
-            ways.add(change);
+            pathChanges.add(change);
         } else {
             change.accept(network.paths());
         }
@@ -133,24 +133,24 @@ public final class SimCluster {
     }
 
     /** Starts all nodes, the contacts first and the others one every 10 ms. Each tries the contacts in random order. */
-    public SimCluster joinedThrough(NodeChoice contacts) {
+    public SimCluster joinedThrough(NodeSelector contacts) {
         return joinedThrough(contacts, Duration.ofMillis(10));
     }
 
-    /** Does the same as {@link #joinedThrough(NodeChoice)}, with this time after each start. */
-    public SimCluster joinedThrough(NodeChoice contacts, Duration apart) {
+    /** Does the same as {@link #joinedThrough(NodeSelector)}, with this time after each start. */
+    public SimCluster joinedThrough(NodeSelector contacts, Duration apart) {
         contactsAre(contacts);
         network().startAll(nodes(contacts), apart.toMillis());
         return this;
     }
 
     /** Starts all nodes at the same moment. Each tries the contacts in random order. */
-    public SimCluster startedAtOnceThrough(NodeChoice contacts) {
+    public SimCluster startedAtOnceThrough(NodeSelector contacts) {
         return joinedThrough(contacts, Duration.ZERO);
     }
 
     /** From now on a node that looks for a contact tries these, without itself, in random order. */
-    public SimCluster contactsAre(NodeChoice contacts) {
+    public SimCluster contactsAre(NodeSelector contacts) {
         network().contacts(nodes(contacts));
         return this;
     }
@@ -162,27 +162,27 @@ public final class SimCluster {
     }
 
     /** Starts these nodes. Those that are up keep their state and look for a contact, even if they had left. */
-    public SimCluster start(NodeChoice choice) {
+    public SimCluster start(NodeSelector choice) {
         return each(choice, node -> network().start(node));
     }
 
     /** Starts these nodes without contacts, until they are told to join. */
-    public SimCluster boot(NodeChoice choice) {
+    public SimCluster boot(NodeSelector choice) {
         return each(choice, node -> network().boot(node));
     }
 
     /** These nodes crash at the same moment. */
-    public SimCluster crash(NodeChoice choice) {
+    public SimCluster crash(NodeSelector choice) {
         return each(choice, node -> network().crash(node));
     }
 
     /** These nodes leave the overlay and stay up. */
-    public SimCluster leave(NodeChoice choice) {
+    public SimCluster leave(NodeSelector choice) {
         return each(choice, node -> network().leave(node));
     }
 
     /** These nodes leave the overlay, and their processes end normally. */
-    public SimCluster stop(NodeChoice choice) {
+    public SimCluster stop(NodeSelector choice) {
         return each(choice, node -> network().stop(node));
     }
 
@@ -193,12 +193,12 @@ public final class SimCluster {
     }
 
     /** Separates these nodes from all others. Nodes on the same side still reach each other. */
-    public SimCluster partition(NodeChoice choice) {
+    public SimCluster partition(NodeSelector choice) {
         return islands(choice);
     }
 
     /** Separates each of these groups from all other nodes. The nodes that are in no group stay together. */
-    public SimCluster islands(NodeChoice... groups) {
+    public SimCluster islands(NodeSelector... groups) {
         for (int i = 0; i < groups.length; i++) {
             network().island(nodes(groups[i]), i + 1);
         }
@@ -211,7 +211,7 @@ public final class SimCluster {
      * @param probability from 0 to 1; with 1 nothing arrives, and links between them end, even if packets in the other
      *     direction arrive
      */
-    public SimCluster loss(NodeChoice from, NodeChoice to, double probability) {
+    public SimCluster loss(NodeSelector from, NodeSelector to, double probability) {
         network().loss(nodes(from), nodes(to), probability);
         return this;
     }
@@ -223,17 +223,17 @@ public final class SimCluster {
     }
 
     /** Pauses these nodes, as SIGSTOP does: they do nothing, and what they receive waits. */
-    public SimCluster pause(NodeChoice choice) {
+    public SimCluster pause(NodeSelector choice) {
         return each(choice, node -> network().pause(node));
     }
 
     /** Lets these nodes continue and handle what has arrived. */
-    public SimCluster resume(NodeChoice choice) {
+    public SimCluster resume(NodeSelector choice) {
         return each(choice, node -> network().resume(node));
     }
 
     /** From now on these nodes need this much time for each input. */
-    public SimCluster slow(NodeChoice choice, Duration each) {
+    public SimCluster slow(NodeSelector choice, Duration each) {
         return each(choice, node -> network().slow(node, Math.toIntExact(each.toMillis())));
     }
 
@@ -243,12 +243,12 @@ public final class SimCluster {
         return this;
     }
 
-    private SimCluster each(NodeChoice choice, Consumer<SimNode> action) {
+    private SimCluster each(NodeSelector choice, Consumer<SimNode> action) {
         nodes(choice).forEach(action);
         return this;
     }
 
-    private List<SimNode> nodes(NodeChoice choice) {
+    private List<SimNode> nodes(NodeSelector choice) {
         return choice.of(this).stream().map(index -> network().node(index)).toList();
     }
 
@@ -265,7 +265,7 @@ public final class SimCluster {
     /** Whether a node is up and has left on request. */
     public boolean hasLeft(int index) {
         HyParView machine = network().node(index).machine();
-        return machine != null && machine.left();
+        return machine != null && machine.hasLeft();
     }
 
     /** The nodes that are up. */
@@ -394,7 +394,7 @@ public final class SimCluster {
         if (network == null) {
             SimNetwork running = new SimNetwork(size, seed, config, times, settings);
             network = running;
-            ways.forEach(change -> change.accept(running.paths()));
+            pathChanges.forEach(change -> change.accept(running.paths()));
             if (checking) {
                 running.observe(check()::invariants);
             }

@@ -1,14 +1,14 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.error.UnhandledCaseException;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.ReplicaEntry;
-import io.barrel.p2p.replica.SyncInput;
-import io.barrel.p2p.replica.SyncOutput;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
-import io.barrel.p2p.test.memory.MemoryStore;
+import io.barrel.p2p.test.internal.memory.MemoryStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -20,8 +20,8 @@ import java.util.function.Consumer;
  */
 final class SimDisk {
 
-    private static final int GATHER_MILLIS = 20;
-    private static final int SLOWEST_MILLIS = 200;
+    private static final int LINGER_MILLIS = 20;
+    private static final int MAX_WRITE_MILLIS = 200;
     private static final int RETRY_MILLIS = 1_000;
 
     private final SimNetwork network;
@@ -77,16 +77,16 @@ final class SimDisk {
     }
 
     /** Applies the disk requests of a durable state. */
-    void carryOut(NodeOutput.OfSync of) {
+    void apply(NodeOutput.OfSync of) {
         if (of.output() instanceof SyncOutput.SetAside aside) {
             setAside.addAll(aside.entries());
         } else if (of.output() instanceof SyncOutput.AwaitDisk request) {
-            NodeInput answer = new NodeInput.OfSync(of.part(), new SyncInput.DiskAnswered(request, true));
-            int life = node.incarnation();
+            NodeInput answer = new NodeInput.OfSync(of.part(), new SyncInput.DiskFlushed(request, true));
+            int incarnation = node.incarnation();
             stored(() -> network.after(
                     0,
-                    () -> network.reach(node, () -> {
-                        if (node.isUp(life)) {
+                    () -> network.dispatch(node, () -> {
+                        if (node.isUp(incarnation)) {
                             network.input(node, answer);
                         }
                     })));
@@ -104,19 +104,19 @@ final class SimDisk {
         }
     }
 
-    void keep(NodeOutput.Keep change) {
+    void enqueue(NodeOutput.Keep change) {
         waiting.add(change);
         if (waiting.size() == 1) {
-            writeAfter(GATHER_MILLIS + random.nextInt(SLOWEST_MILLIS));
+            writeAfter(LINGER_MILLIS + random.nextInt(MAX_WRITE_MILLIS));
         }
     }
 
     private void writeAfter(int millis) {
-        int life = node.incarnation();
+        int incarnation = node.incarnation();
         network.after(
                 millis,
-                () -> network.reach(node, () -> {
-                    if (node.isUp(life)) {
+                () -> network.dispatch(node, () -> {
+                    if (node.isUp(incarnation)) {
                         write();
                     }
                 }));
@@ -128,9 +128,9 @@ final class SimDisk {
             store.write(waiting);
             waiting.forEach(observer);
             waiting = new ArrayList<>();
-            List<Runnable> told = callers;
+            List<Runnable> waiters = callers;
             callers = new ArrayList<>();
-            told.forEach(Runnable::run);
+            waiters.forEach(Runnable::run);
         } catch (StoreException e) {
             writeAfter(RETRY_MILLIS);
         }

@@ -1,11 +1,11 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.any;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.range;
-import static io.barrel.p2p.test.SoundOverlay.assertSound;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.any;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
+import static io.barrel.p2p.test.NodeSelector.range;
+import static io.barrel.p2p.test.SimOverlayAssertions.assertSound;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.DownReason;
@@ -116,7 +116,7 @@ class SimFaultTests {
     }
 
     @Test
-    void farewellArrivesBehindWhatWasSentBeforeIt() {
+    void closeArrivesAfterEarlierMessages() {
         SimCluster cluster = cluster(12).stop(node(7)).settle(Duration.ofSeconds(5));
         assertThat(cluster.downs(DownReason.GRACEFUL)).isPositive();
         assertThat(cluster.downs(DownReason.NODEDOWN)).isZero();

@@ -11,7 +11,7 @@ final class SimInbox {
 
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private boolean paused;
-    private int slowness;
+    private int processingMillis;
     private long busyUntil;
     private boolean draining;
     private int pauses;
@@ -37,8 +37,8 @@ final class SimInbox {
     }
 
     /** How long each input takes from now on, in milliseconds. */
-    void slowness(int millis) {
-        slowness = millis;
+    void processingMillis(int millis) {
+        processingMillis = millis;
     }
 
     boolean isFree(long now) {
@@ -50,9 +50,9 @@ final class SimInbox {
     }
 
     /** An input is being handled: the node is busy for a while. */
-    void handling(long now) {
-        if (slowness > 0) {
-            busyUntil = Math.max(busyUntil, now) + slowness;
+    void onHandling(long now) {
+        if (processingMillis > 0) {
+            busyUntil = Math.max(busyUntil, now) + processingMillis;
         }
     }
 

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.wire.Route;
+import io.barrel.p2p.internal.base.framing.Route;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,11 +1,11 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.membership.MembershipInput;
-import io.barrel.p2p.membership.MembershipInput.Loss;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.replica.ContactsResult;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
+import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
@@ -55,24 +55,24 @@ final class SimLinks {
             return;
         }
         network.traffic().sent(message);
-        long way = paths.way(from, receiver);
-        long late = paths.repeats(from, receiver);
+        long delay = paths.delay(from, receiver);
+        long late = paths.retransmitDelay(from, receiver);
         if (late > times.detectionMax()) {
             lose(link);
             return;
         }
-        long time = network.now() + way + late;
+        long time = network.now() + delay + late;
         if (inOrder) {
             deliver(link, receiver, message, link.arrival(receiver, time));
             return;
         }
         if (paths.reorders()) {
-            deliver(link, receiver, message, time + late + paths.way(from, receiver));
+            deliver(link, receiver, message, time + late + paths.delay(from, receiver));
         } else {
             deliver(link, receiver, message, link.arrival(receiver, time));
         }
         if (paths.duplicates()) {
-            deliver(link, receiver, message, time + paths.way(from, receiver));
+            deliver(link, receiver, message, time + paths.delay(from, receiver));
         }
     }
 
@@ -80,7 +80,7 @@ final class SimLinks {
         int epoch = link.epoch();
         network.at(time, () -> {
             if (!link.isCut() && link.epoch() == epoch) {
-                network.reach(receiver, () -> receive(link, receiver, message));
+                network.dispatch(receiver, () -> receive(link, receiver, message));
             }
         });
     }
@@ -96,9 +96,9 @@ final class SimLinks {
     void connect(SimNode node, Peer peer) {
         SimNode to = network.find(peer.node());
         if (to == null) {
-            network.after(dialTimeout(), () -> network.reach(node, () -> connectFailed(node, peer.node())));
+            network.after(dialTimeout(), () -> network.dispatch(node, () -> connectFailed(node, peer.node())));
         } else if (node.link(peer.node()) != null) {
-            network.after(0, () -> network.reach(node, () -> report(node, to)));
+            network.after(0, () -> network.dispatch(node, () -> report(node, to)));
         } else if (node.beginDial(peer.node())) {
             int incarnation = node.incarnation();
             dial(node, to, () -> {
@@ -121,11 +121,11 @@ final class SimLinks {
 
     void connectFailed(SimNode node, NodeId to) {
         SimNode other = network.find(to);
-        if (other != null && other.answers() && clocksDiffer(node, other)) {
+        if (other != null && other.isResponsive() && clocksDiffer(node, other)) {
             network.connectFailed(node, to, true);
-            network.input(node, new MembershipInput.Remember(other.peer()));
+            network.input(node, new MembershipInput.TrackLost(other.peer()));
         } else {
-            network.connectFailed(node, to, node.book().node(to));
+            network.connectFailed(node, to, node.revocations().isNodeRevoked(to));
         }
     }
 
@@ -135,13 +135,15 @@ final class SimLinks {
         if (next >= choice.size()) {
             network.after(
                     10,
-                    () -> network.reach(node, () -> {
+                    () -> network.dispatch(node, () -> {
                         if (node.isUp(incarnation)) {
                             network.input(node, new MembershipInput.NoContact());
                             network.input(
                                     node,
                                     new NodeInput.ContactsTried(
-                                            choice.isEmpty() ? ContactsResult.NO_CONTACT : ContactsResult.UNANSWERED));
+                                            choice.isEmpty()
+                                                    ? ContactSearchResult.NO_CONTACT
+                                                    : ContactSearchResult.UNANSWERED));
                         }
                     }));
             return;
@@ -164,14 +166,14 @@ final class SimLinks {
     }
 
     private void joinThrough(SimNode node, SimNode contact) {
-        node.met(contact.id());
+        node.markReached(contact.id());
         network.input(node, new MembershipInput.ContactReached(contact.peer()));
     }
 
     /** Joins through the first contact that was never reached and is not known. Reports nothing if there is none. */
-    void seekStranger(SimNode node, List<SimNode> choice) {
+    void seekUnknownContact(SimNode node, List<SimNode> choice) {
         for (SimNode contact : choice) {
-            if (!node.hasMet(contact.id())) {
+            if (!node.knowsContact(contact.id())) {
                 int incarnation = node.incarnation();
                 dial(node, contact, () -> {
                     if (node.isUp(incarnation) && node.link(contact.id()) != null) {
@@ -186,24 +188,25 @@ final class SimLinks {
 
     /** Dials all contacts that are not known at once, as a real node nearly does, and joins through one that answers. */
     void tryContacts(SimNode node, List<SimNode> choice) {
-        NodeMachine machine = node.whole();
+        NodeMachine machine = node.nodeMachine();
         List<SimNode> unknown = choice.stream()
                 .filter(contact ->
-                        machine != null && !machine.roster().isAlive(contact.id()) && !node.hasMet(contact.id()))
+                        machine != null && !machine.roster().isAlive(contact.id()) && !node.knowsContact(contact.id()))
                 .toList();
         List<SimNode> answering = unknown.stream()
-                .filter(contact -> contact.answers() && paths.connects(node, contact) && !clocksDiffer(node, contact))
+                .filter(contact ->
+                        contact.isResponsive() && paths.canConnect(node, contact) && !clocksDiffer(node, contact))
                 .toList();
         if (!answering.isEmpty()) {
-            seekStranger(node, answering);
+            seekUnknownContact(node, answering);
             return;
         }
         int incarnation = node.incarnation();
         network.after(
                 unknown.isEmpty() ? 10 : dialTimeout(),
-                () -> network.reach(node, () -> {
+                () -> network.dispatch(node, () -> {
                     if (node.isUp(incarnation)) {
-                        network.input(node, new NodeInput.ContactsTried(ContactsResult.UNANSWERED));
+                        network.input(node, new NodeInput.ContactsTried(ContactSearchResult.UNANSWERED));
                     }
                 }));
     }
@@ -215,7 +218,7 @@ final class SimLinks {
                 .filter(contact -> !except.contains(contact.peer()))
                 .toList();
         SimNode contact = others.stream()
-                .filter(other -> other.answers() && paths.connects(node, other) && !clocksDiffer(node, other))
+                .filter(other -> other.isResponsive() && paths.canConnect(node, other) && !clocksDiffer(node, other))
                 .findFirst()
                 .orElse(null);
         Runnable report = () -> {
@@ -228,7 +231,7 @@ final class SimLinks {
             }
         };
         if (contact == null) {
-            network.after(others.isEmpty() ? 10 : dialTimeout(), () -> network.reach(node, report));
+            network.after(others.isEmpty() ? 10 : dialTimeout(), () -> network.dispatch(node, report));
         } else {
             dial(node, contact, report);
         }
@@ -238,10 +241,10 @@ final class SimLinks {
     private void dial(SimNode node, SimNode to, Runnable then) {
         int incarnation = node.incarnation();
         int pauses = node.inbox().pauses();
-        long due = flight(node, to) + flight(to, node) + flight(node, to);
+        long due = transitMillis(node, to) + transitMillis(to, node) + transitMillis(node, to);
         network.after(
                 due,
-                () -> network.reach(node, () -> {
+                () -> network.dispatch(node, () -> {
                     if (!node.isUp(incarnation)) {
                         return;
                     }
@@ -250,8 +253,8 @@ final class SimLinks {
                         return;
                     }
                     if (node.link(to.id()) == null
-                            && to.answers()
-                            && paths.connects(node, to)
+                            && to.isResponsive()
+                            && paths.canConnect(node, to)
                             && !refuses(node, to)
                             && due < times.dialTimeoutMax()) {
                         establish(node, to);
@@ -259,16 +262,18 @@ final class SimLinks {
                     if (node.link(to.id()) != null) {
                         then.run();
                     } else {
-                        network.after(dialTimeout(), () -> network.reach(node, then));
+                        network.after(dialTimeout(), () -> network.dispatch(node, then));
                     }
                 }));
     }
 
     /** Whether the handshake of two nodes fails, because one has revoked the other or their clocks differ. */
     boolean refuses(SimNode one, SimNode other) {
-        boolean untimely = clocksDiffer(one, other);
-        network.clocksRead(one, other, !untimely);
-        return untimely || one.book().node(other.id()) || other.book().node(one.id());
+        boolean skewed = clocksDiffer(one, other);
+        network.clocksRead(one, other, !skewed);
+        return skewed
+                || one.revocations().isNodeRevoked(other.id())
+                || other.revocations().isNodeRevoked(one.id());
     }
 
     private static boolean clocksDiffer(SimNode one, SimNode other) {
@@ -279,26 +284,26 @@ final class SimLinks {
     void renew(SimNode node) {
         for (SimLink link : node.links()) {
             SimNode other = link.other(node);
-            network.after(3 * paths.way(node, other), () -> {
+            network.after(3 * paths.delay(node, other), () -> {
                 if (node.link(other.id()) == link && !link.isCut() && !clocksDiffer(node, other)) {
-                    network.reach(other, () -> network.relinked(other, node));
+                    network.dispatch(other, () -> network.relinked(other, node));
                 }
             });
         }
     }
 
     /** One node has revoked another, and ends the link to it. */
-    void expel(SimNode node, NodeId revoked) {
+    void closeRevoked(SimNode node, NodeId revoked) {
         SimLink link = node.link(revoked);
-        if (link != null && node.book().node(revoked)) {
+        if (link != null && node.revocations().isNodeRevoked(revoked)) {
             node.detach(link);
-            network.after(0, () -> network.reach(node, () -> network.unlinked(node, revoked, Loss.REJECTED)));
+            network.after(0, () -> network.dispatch(node, () -> network.unlinked(node, revoked, Loss.REJECTED)));
             close(link, link.other(node), Loss.REJECTED);
         }
     }
 
-    private long flight(SimNode from, SimNode to) {
-        return paths.way(from, to) + paths.repeats(from, to);
+    private long transitMillis(SimNode from, SimNode to) {
+        return paths.delay(from, to) + paths.retransmitDelay(from, to);
     }
 
     long dialTimeout() {
@@ -314,16 +319,16 @@ final class SimLinks {
             stale.cut();
             fresh = !stale.isOf(node, node.incarnation());
             if (fresh) {
-                network.reach(to, () -> network.restarted(to, node));
+                network.dispatch(to, () -> network.restarted(to, node));
             } else {
-                network.reach(to, () -> network.relinked(to, node));
+                network.dispatch(to, () -> network.relinked(to, node));
             }
         }
         if (fresh) {
-            long arrival = link.arrival(to, network.now() + paths.way(node, to));
+            long arrival = link.arrival(to, network.now() + paths.delay(node, to));
             network.at(
                     arrival,
-                    () -> network.reach(to, () -> {
+                    () -> network.dispatch(to, () -> {
                         if (to.link(node.id()) == link) {
                             network.linked(to, node);
                         }
@@ -340,18 +345,18 @@ final class SimLinks {
         }
         boolean kept = one.hasActive(two.id()) || two.hasActive(one.id());
         for (SimNode end : List.of(one, two)) {
-            if (!kept && end.answers() && network.now() - link.lastUsed(end) >= times.idle()) {
-                hangUp(link, end);
+            if (!kept && end.isResponsive() && network.now() - link.lastUsed(end) >= times.idle()) {
+                closeIdle(link, end);
                 return;
             }
         }
         network.after(times.idle(), () -> checkIdle(link));
     }
 
-    void hangUp(SimLink link, SimNode end) {
+    void closeIdle(SimLink link, SimNode end) {
         SimNode other = link.other(end);
         end.detach(link);
-        network.reach(end, () -> network.unlinked(end, other.id(), Loss.IDLE));
+        network.dispatch(end, () -> network.unlinked(end, other.id(), Loss.IDLE));
         close(link, other, Loss.IDLE);
     }
 
@@ -361,35 +366,35 @@ final class SimLinks {
         int incarnation = node.incarnation();
         Runnable ended = () -> {
             if (node.isUp(incarnation)) {
-                probed(node, peer, lasting);
+                onProbed(node, peer, lasting);
             }
         };
         if (to == null) {
-            network.after(dialTimeout(), () -> network.reach(node, ended));
+            network.after(dialTimeout(), () -> network.dispatch(node, ended));
         } else if (node.link(peer) != null) {
-            network.after(0, () -> network.reach(node, ended));
+            network.after(0, () -> network.dispatch(node, ended));
         } else {
             dial(node, to, ended);
         }
     }
 
-    private void probed(SimNode node, NodeId peer, boolean lasting) {
+    private void onProbed(SimNode node, NodeId peer, boolean lasting) {
         SimLink link = node.link(peer);
         if (link != null) {
             network.linked(node, link.other(node));
         }
         network.probed(node, peer, link != null);
         if (link != null && !lasting && node.link(peer) == link && !node.hasActive(peer)) {
-            hangUp(link, node);
+            closeIdle(link, node);
         }
     }
 
     /** One end closed the link normally. The other learns of it after the messages that were sent before. */
     void close(SimLink link, SimNode other, Loss loss) {
-        long arrival = link.arrival(other, network.now() + paths.way(link.other(other), other));
+        long arrival = link.arrival(other, network.now() + paths.delay(link.other(other), other));
         network.at(arrival, () -> {
             link.cut();
-            network.reach(other, () -> notice(link, other, loss));
+            network.dispatch(other, () -> notice(link, other, loss));
         });
     }
 
@@ -397,18 +402,18 @@ final class SimLinks {
     void lose(SimLink link) {
         link.cut();
         for (SimNode end : List.of(link.dialler(), link.listener())) {
-            network.after(detection(), () -> network.reach(end, () -> notice(link, end, Loss.FAILED)));
+            network.after(detection(), () -> network.dispatch(end, () -> notice(link, end, Loss.FAILED)));
         }
     }
 
     /** What one end sends is lost from now on. The other end notices the silence and closes the link. */
     void mute(SimLink link, SimNode sender) {
-        SimNode hearer = link.other(sender);
+        SimNode otherEnd = link.other(sender);
         link.mute(sender);
         network.after(
                 detection(),
-                () -> network.reach(hearer, () -> {
-                    if (notice(link, hearer, Loss.FAILED)) {
+                () -> network.dispatch(otherEnd, () -> {
+                    if (notice(link, otherEnd, Loss.FAILED)) {
                         close(link, sender, Loss.FAILED);
                     }
                 }));
@@ -420,9 +425,9 @@ final class SimLinks {
         int pauses = stopped.inbox().pauses();
         network.after(detection(), () -> {
             boolean silent = stopped.inbox().isPaused() && stopped.inbox().pauses() == pauses;
-            if (silent && watcher.answers() && !link.isCut()) {
+            if (silent && watcher.isResponsive() && !link.isCut()) {
                 link.cut();
-                network.reach(watcher, () -> notice(link, watcher, Loss.FAILED));
+                network.dispatch(watcher, () -> notice(link, watcher, Loss.FAILED));
             }
         });
     }

@@ -1,15 +1,15 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.clock.HybridClock;
-import io.barrel.p2p.membership.HyParView;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.node.NodePorts;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.Proximity;
-import io.barrel.p2p.memory.Memory;
-import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.node.NodePorts;
 import io.barrel.p2p.replica.ReplicaConfig;
-import io.barrel.p2p.replica.ReplicaEntry;
-import io.barrel.p2p.roster.RosterReplica;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ final class SimMachines {
     private final SimOutputs outputs;
     private final HyParViewConfig config;
     private final @Nullable SimSettings settings;
-    private Map<NodeId, ReplicaEntry> everybody = Map.of();
+    private Map<NodeId, ReplicaEntry> fullRoster = Map.of();
 
     /** Creates only HyParView if there are no settings for the other protocols. */
     SimMachines(SimNetwork network, SimOutputs outputs, HyParViewConfig config, @Nullable SimSettings settings) {
@@ -39,50 +39,52 @@ final class SimMachines {
                     config,
                     node.random(),
                     proximity(node),
-                    outputs.effects(node).nested(output -> outputs.carryOut(node, output))));
+                    outputs.effects(node).nested(output -> outputs.apply(node, output))));
         } else {
-            bootWhole(node, settings);
+            bootFullStack(node, settings);
         }
     }
 
-    private void bootWhole(SimNode node, SimSettings whole) {
-        long stamp = stamp(node);
+    private void bootFullStack(SimNode node, SimSettings fullStack) {
+        long newIncarnation = newIncarnation(node);
         NodePorts ports = new NodePorts(
                 proximity(node),
                 new SimNodeLinks(network, node),
-                node.book(),
+                node.revocations(),
                 address -> !address.equals(SimMessages.UNHANDLED),
                 () -> network.wall(node),
                 node.random(),
-                node.second(),
-                new Memory(Long.MAX_VALUE));
-        NodeMachine machine = new NodeMachine(whole.of(node.peer(), stamp, config), ports, outputs.effects(node));
-        if (whole.acquainted()) {
-            machine.roster().install(everybody(whole));
+                node.protocolRandom(),
+                new NodeMemory(Long.MAX_VALUE));
+        NodeMachine machine =
+                new NodeMachine(fullStack.of(node.peer(), newIncarnation, config), ports, outputs.effects(node));
+        if (fullStack.prefilledRosters()) {
+            machine.roster().install(fullRoster(fullStack));
         }
-        node.boot(machine, stamp);
+        node.boot(machine, newIncarnation);
         outputs.disk(node).restore();
     }
 
     /** A new incarnation, as a data directory gives it: later than the last one, unless that is from the future. */
-    private long stamp(SimNode node) {
+    private long newIncarnation(SimNode node) {
         long wall = network.wall(node);
         long fresh = (wall << 16) + node.incarnation();
-        boolean former = HybridClock.millis(node.stamp())
+        boolean former = HybridClock.millis(node.announcedIncarnation())
                 <= wall + ReplicaConfig.DEFAULT.maxClockSkew().toMillis();
-        return former ? Math.max(fresh, node.stamp() + 1) : fresh;
+        return former ? Math.max(fresh, node.announcedIncarnation() + 1) : fresh;
     }
 
-    private Map<NodeId, ReplicaEntry> everybody(SimSettings whole) {
-        if (everybody.isEmpty()) {
-            everybody = RosterReplica.entries(
+    private Map<NodeId, ReplicaEntry> fullRoster(SimSettings fullStack) {
+        if (fullRoster.isEmpty()) {
+            fullRoster = RosterReplica.entries(
                     network.nodes().stream()
-                            .map(node ->
-                                    whole.of(node.peer(), stamp(node), config).rosterSelf())
+                            .map(node -> fullStack
+                                    .of(node.peer(), newIncarnation(node), config)
+                                    .rosterSelf())
                             .toList(),
                     network.wall());
         }
-        return everybody;
+        return fullRoster;
     }
 
     /** The round-trip time that a node measures on its links, without its random part. */

@@ -1,20 +1,20 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.error.NotRunning;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.map.MapsClient;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import io.barrel.p2p.map.MapFormat;
-import io.barrel.p2p.map.MapsClient;
 import io.barrel.p2p.map.ReplicatedMap;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.Command;
-import io.barrel.p2p.replica.PartPort;
-import io.barrel.p2p.replica.ReplicatedPart;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
 /** The maps of a simulated node as its application has them; writes are answered before they are made. */
-record SimMaps(SimCluster cluster, int node) implements PartPort {
+record SimMaps(SimCluster cluster, int node) implements StateGateway {
 
     /** A map of text. */
     static ReplicatedMap<String, String> map(SimCluster cluster, int node, String name) {
@@ -25,20 +25,20 @@ record SimMaps(SimCluster cluster, int node) implements PartPort {
     }
 
     @Override
-    public CompletableFuture<Answer> tell(Command command) {
-        cluster.protocols().inject(node, new NodeInput.Told(command));
-        return CompletableFuture.completedFuture(Answer.DONE);
+    public CompletableFuture<CommandResult> submit(StateCommand command) {
+        cluster.protocols().inject(node, new NodeInput.Execute(command));
+        return CompletableFuture.completedFuture(CommandResult.DONE);
     }
 
     @Override
-    public CompletableFuture<Void> stored(String part) {
+    public CompletableFuture<Void> awaitStored(String part) {
         CompletableFuture<Void> stored = new CompletableFuture<>();
         cluster.protocols().stored(node, () -> stored.complete(null));
         return stored;
     }
 
     @Override
-    public <P extends ReplicatedPart> P part(String name, Class<P> type) {
-        return cluster.protocols().machine(node).part(name, type);
+    public <P extends ReplicatedState> P state(String name, Class<P> type) {
+        return cluster.protocols().machine(node).state(name, type);
     }
 }

@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.messaging.Call;
-import io.barrel.p2p.messaging.Delivery;
-import io.barrel.p2p.messaging.ExchangeInput;
-import io.barrel.p2p.messaging.ExchangeOutput;
+import io.barrel.p2p.internal.protocol.rpc.Delivery;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessagingFailure;
 import java.nio.ByteBuffer;
@@ -19,7 +19,7 @@ final class SimMessages {
     static final String UNHANDLED = "unhandled";
 
     /** How long a handler takes, in milliseconds. */
-    private static final long WORK = 1;
+    private static final long HANDLER_MILLIS = 1;
 
     private final SimNetwork network;
     private Listener listener = new Listener() {};
@@ -35,7 +35,8 @@ final class SimMessages {
          *
          * @param failure null if it has not failed
          */
-        default void ended(int node, Call call, @Nullable ByteBuffer reply, @Nullable MessagingFailure failure) {}
+        default void ended(
+                int node, OutboundCall call, @Nullable ByteBuffer reply, @Nullable MessagingFailure failure) {}
     }
 
     SimMessages(SimNetwork network) {
@@ -47,16 +48,16 @@ final class SimMessages {
     }
 
     /** A node sends a message. */
-    void send(SimNode node, Call call) {
+    void send(SimNode node, OutboundCall call) {
         int incarnation = node.incarnation();
-        network.reach(node, () -> {
+        network.dispatch(node, () -> {
             if (node.isUp(incarnation)) {
                 network.input(node, new ExchangeInput.Submit(call));
             }
         });
     }
 
-    void carryOut(SimNode node, ExchangeOutput output) {
+    void apply(SimNode node, ExchangeOutput output) {
         if (output instanceof ExchangeOutput.Deliver deliver) {
             deliver(node, deliver.delivery());
         } else if (output instanceof ExchangeOutput.Completed completed) {
@@ -72,9 +73,9 @@ final class SimMessages {
     private void deliver(SimNode node, Delivery delivery) {
         int incarnation = node.incarnation();
         network.after(
-                WORK,
-                () -> network.reach(node, () -> {
-                    if (node.isUp(incarnation) && delivery.begin() == Delivery.Beginning.NOW) {
+                HANDLER_MILLIS,
+                () -> network.dispatch(node, () -> {
+                    if (node.isUp(incarnation) && delivery.begin() == Delivery.BeginResult.NOW) {
                         handle(node, delivery);
                     }
                 }));
@@ -91,6 +92,6 @@ final class SimMessages {
             }
         }
         delivery.end();
-        network.input(node, new ExchangeInput.Taken(delivery));
+        network.input(node, new ExchangeInput.HandlerReturned(delivery));
     }
 }

@@ -1,22 +1,22 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.event.DownReason;
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.machine.ProtocolInput;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.machine.ProtocolOutput;
-import io.barrel.p2p.membership.HyParView;
+import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.protocol.ProtocolInput;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.membership.HyParViewConfig;
-import io.barrel.p2p.membership.MembershipInput;
-import io.barrel.p2p.membership.MembershipInput.Loss;
-import io.barrel.p2p.membership.MembershipMessage;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMachine;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
-import io.barrel.p2p.wire.Route;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,13 +39,13 @@ final class SimNetwork {
     private static final long EPOCH = 1_767_225_600_000L;
 
     /** How long a node that stops waits at most for others to know that it leaves, as in production. */
-    private static final long FAREWELL = 1_000;
+    private static final long LEAVE_TIMEOUT_MILLIS = 1_000;
 
     /** How long its hand-over may take. */
-    private static final long HAND_OVER = 20_000;
+    private static final long HAND_OVER_TIMEOUT_MILLIS = 20_000;
 
     private final SplittableRandom random;
-    private final EventQueue queue = new EventQueue();
+    private final SimEventQueue queue = new SimEventQueue();
     private final List<SimNode> nodes = new ArrayList<>();
     private final Map<NodeId, SimNode> byId = new HashMap<>();
     private final RunDigest digest = new RunDigest();
@@ -184,7 +184,7 @@ final class SimNetwork {
     /** Starts a node that is not up, without its memory. A node that is up and has left takes part again. */
     void start(SimNode node) {
         boot(node);
-        reach(node, () -> input(node, new MembershipInput.Start()));
+        dispatch(node, () -> input(node, new MembershipInput.Start()));
     }
 
     /** Starts a node that does not look for contacts or take part before it is told to join. */
@@ -220,42 +220,42 @@ final class SimNetwork {
     /** A node crashes. */
     void crash(SimNode node) {
         List<SimLink> ends = node.links();
-        node.die();
+        node.terminate();
         ends.forEach(links::lose);
     }
 
     /** A node leaves. When enough others know of it, or a second later, it hands its entries over and ends normally. */
     void stop(SimNode node) {
-        node.stopWhenParted();
+        node.stopAfterLeave();
         leave(node);
         int incarnation = node.incarnation();
-        after(FAREWELL, () -> reach(node, () -> handOver(node, incarnation)));
+        after(LEAVE_TIMEOUT_MILLIS, () -> dispatch(node, () -> handOver(node, incarnation)));
     }
 
     /** Enough others know that the node leaves. */
-    void parted(SimNode node) {
+    void onLeaveAcknowledged(SimNode node) {
         int incarnation = node.incarnation();
-        if (node.stopsWhenParted()) {
-            after(0, () -> reach(node, () -> handOver(node, incarnation)));
+        if (node.isStopping()) {
+            after(0, () -> dispatch(node, () -> handOver(node, incarnation)));
         }
     }
 
     private void handOver(SimNode node, int incarnation) {
-        if (node.isUp(incarnation) && node.beginsHandOver()) {
-            if (node.whole() == null) {
+        if (node.isUp(incarnation) && node.tryBeginHandOver()) {
+            if (node.nodeMachine() == null) {
                 end(node, incarnation);
             } else {
-                input(node, new NodeInput.HandOver(HAND_OVER));
+                input(node, new NodeInput.HandOver(HAND_OVER_TIMEOUT_MILLIS));
             }
         }
     }
 
     /** The hand-over of a node has ended. It writes what waits for its disk, and ends. */
-    void handedOver(SimNode node) {
+    void onHandedOver(SimNode node) {
         int incarnation = node.incarnation();
         after(
                 0,
-                () -> reach(node, () -> {
+                () -> dispatch(node, () -> {
                     if (node.isUp(incarnation)) {
                         disk(node).close();
                         end(node, incarnation);
@@ -266,13 +266,13 @@ final class SimNetwork {
     private void end(SimNode node, int incarnation) {
         if (node.isUp(incarnation)) {
             List<SimLink> ends = node.links();
-            node.die();
+            node.terminate();
             ends.forEach(link -> links.close(link, link.other(node), Loss.PEER_STOPPED));
         }
     }
 
     void leave(SimNode node) {
-        reach(node, () -> input(node, new MembershipInput.Leave()));
+        dispatch(node, () -> input(node, new MembershipInput.Leave()));
     }
 
     /** Separates nodes from those with another number. */
@@ -291,8 +291,8 @@ final class SimNetwork {
         for (SimNode node : among) {
             for (SimLink link : node.links()) {
                 SimNode other = link.other(node);
-                boolean there = paths.carries(node, other);
-                boolean back = paths.carries(other, node);
+                boolean there = paths.isReachable(node, other);
+                boolean back = paths.isReachable(other, node);
                 if (!there && !back) {
                     links.lose(link);
                 } else if (!there && !link.isMute(node)) {
@@ -308,7 +308,7 @@ final class SimNetwork {
 
     /** Pauses a node (SIGSTOP): it does nothing, and what arrives waits. Its peers notice at different times. */
     void pause(SimNode node) {
-        if (node.answers()) {
+        if (node.isResponsive()) {
             node.inbox().pause();
             node.links().forEach(link -> links.watchSilence(link, node));
         }
@@ -332,7 +332,7 @@ final class SimNetwork {
 
     /** From now on the node needs that long for each input. What arrives meanwhile waits. */
     void slow(SimNode node, int millis) {
-        node.inbox().slowness(millis);
+        node.inbox().processingMillis(millis);
     }
 
     void replaceLinks(double probability) {
@@ -340,16 +340,16 @@ final class SimNetwork {
     }
 
     /** Dispatches an event to a node: it runs now, or when the node is neither paused nor busy. */
-    void reach(SimNode node, Runnable event) {
+    void dispatch(SimNode node, Runnable event) {
         if (node.inbox().isFree(now)) {
             event.run();
         } else {
             node.inbox().add(event);
-            comeBack(node);
+            scheduleDrain(node);
         }
     }
 
-    private void comeBack(SimNode node) {
+    private void scheduleDrain(SimNode node) {
         if (node.inbox().startsDraining()) {
             queue.add(Math.max(now, node.inbox().busyUntil()), () -> drain(node));
         }
@@ -357,12 +357,12 @@ final class SimNetwork {
 
     private void drain(SimNode node) {
         node.inbox().drain(now);
-        comeBack(node);
+        scheduleDrain(node);
     }
 
     void input(SimNode node, MembershipInput input) {
         HyParView machine = node.machine();
-        if (node.whole() != null) {
+        if (node.nodeMachine() != null) {
             input(node, new NodeInput.OfMembership(input));
         } else if (machine != null) {
             handling(node);
@@ -374,7 +374,7 @@ final class SimNetwork {
 
     /** Does nothing if the node is down or runs only HyParView. */
     void input(SimNode node, ProtocolInput input) {
-        NodeMachine machine = node.whole();
+        NodeMachine machine = node.nodeMachine();
         if (machine != null) {
             handling(node);
             digest.add(now, node.index(), input);
@@ -384,7 +384,7 @@ final class SimNetwork {
     }
 
     private void handling(SimNode node) {
-        node.inbox().handling(now);
+        node.inbox().onHandling(now);
         handled++;
     }
 
@@ -395,7 +395,7 @@ final class SimNetwork {
 
     void received(SimNode node, SimNode from, ProtocolMessage message) {
         round = round(message);
-        if (node.whole() != null) {
+        if (node.nodeMachine() != null) {
             input(node, new NodeInput.Received(from.peer(), message));
         } else if (message instanceof MembershipMessage of) {
             input(node, new MembershipInput.Received(from.peer(), of));
@@ -410,8 +410,8 @@ final class SimNetwork {
     }
 
     void linked(SimNode node, SimNode to) {
-        if (node.whole() != null) {
-            input(node, new NodeInput.Linked(to.peer(), to.stamp(), route(node, to)));
+        if (node.nodeMachine() != null) {
+            input(node, new NodeInput.Linked(to.peer(), to.announcedIncarnation(), route(node, to)));
         } else {
             input(node, new MembershipInput.LinkUp(to.peer()));
         }
@@ -423,7 +423,7 @@ final class SimNetwork {
     }
 
     void relinked(SimNode node, SimNode to) {
-        input(node, new NodeInput.Relinked(to.id(), to.stamp(), route(node, to), true));
+        input(node, new NodeInput.Relinked(to.id(), to.announcedIncarnation(), route(node, to), true));
     }
 
     void restarted(SimNode node, SimNode to) {
@@ -435,7 +435,7 @@ final class SimNetwork {
     }
 
     private void unlinked(SimNode node, NodeId peer, Loss loss, boolean restarted) {
-        if (node.whole() != null) {
+        if (node.nodeMachine() != null) {
             input(node, new NodeInput.Unlinked(peer, loss, restarted));
         } else {
             input(node, new MembershipInput.LinkLost(peer, loss));
@@ -443,7 +443,7 @@ final class SimNetwork {
     }
 
     void connectFailed(SimNode node, NodeId peer, boolean refused) {
-        if (node.whole() != null) {
+        if (node.nodeMachine() != null) {
             input(node, new NodeInput.ConnectFailed(peer, refused, "no way in the simulation"));
         } else {
             input(node, new MembershipInput.ConnectFailed(peer, refused));

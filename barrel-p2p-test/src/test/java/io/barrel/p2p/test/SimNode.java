@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.machine.ProtocolTimer;
-import io.barrel.p2p.membership.HyParView;
-import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.revocation.RevocationBook;
+import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.HashMap;
@@ -27,28 +27,28 @@ final class SimNode {
     private final int index;
     private final Peer peer;
     private final SplittableRandom random;
-    private final SplittableRandom second;
+    private final SplittableRandom protocolRandom;
     private final Map<NodeId, SimLink> links = new LinkedHashMap<>();
     private final Map<ProtocolTimer, Object> timers = new HashMap<>();
     private final Set<NodeId> dialling = new HashSet<>();
     private final SimInbox inbox = new SimInbox();
-    private final Set<NodeId> contactsMet = new HashSet<>();
+    private final Set<NodeId> reachedContacts = new HashSet<>();
     private @Nullable HyParView machine;
-    private @Nullable NodeMachine whole;
+    private @Nullable NodeMachine nodeMachine;
     private @Nullable List<SimNode> contacts;
-    private RevocationBook book;
+    private RevocationRegistry revocations;
     private boolean stopping;
     private boolean handingOver;
     private int incarnation;
-    private long stamp;
+    private long announcedIncarnation;
     private long clockAhead;
 
     SimNode(int index, Peer peer, SplittableRandom random) {
         this.index = index;
         this.peer = peer;
         this.random = random;
-        this.second = new SplittableRandom(index);
-        this.book = new RevocationBook(peer.node(), CLUSTER, Set.of());
+        this.protocolRandom = new SplittableRandom(index);
+        this.revocations = new RevocationRegistry(peer.node(), CLUSTER, Set.of());
     }
 
     int index() {
@@ -70,18 +70,18 @@ final class SimNode {
     /**
      * Randomness of all protocols except HyParView, so that the runs of HyParView are the same with and without them.
      */
-    SplittableRandom second() {
-        return second;
+    SplittableRandom protocolRandom() {
+        return protocolRandom;
     }
 
     /** The revocations of the node: on its disk, so that they are kept when its process ends. */
-    RevocationBook book() {
-        return book;
+    RevocationRegistry revocations() {
+        return revocations;
     }
 
     /** Sets the keys whose revocations this node accepts. Must be called before it is started. */
     void revokers(Set<String> fingerprints) {
-        book = new RevocationBook(id(), CLUSTER, fingerprints);
+        revocations = new RevocationRegistry(id(), CLUSTER, fingerprints);
     }
 
     boolean isUp() {
@@ -93,7 +93,7 @@ final class SimNode {
     }
 
     /** Whether it is up and not paused, so that peers get answers. */
-    boolean answers() {
+    boolean isResponsive() {
         return machine != null && !inbox.isPaused();
     }
 
@@ -112,13 +112,13 @@ final class SimNode {
 
     /** The machine of all its protocols; null if it is down or runs only HyParView. */
     @Nullable
-    NodeMachine whole() {
-        return whole;
+    NodeMachine nodeMachine() {
+        return nodeMachine;
     }
 
     /** The incarnation that it announces to others. */
-    long stamp() {
-        return stamp;
+    long announcedIncarnation() {
+        return announcedIncarnation;
     }
 
     /** By how many milliseconds its clock is ahead; restarts do not change that. */
@@ -135,43 +135,43 @@ final class SimNode {
         machine = newMachine;
     }
 
-    void boot(NodeMachine newMachine, long newStamp) {
+    void boot(NodeMachine newMachine, long newIncarnation) {
         boot(newMachine.membership());
-        whole = newMachine;
-        stamp = newStamp;
+        nodeMachine = newMachine;
+        announcedIncarnation = newIncarnation;
     }
 
     /** It continues with a later incarnation. */
-    void adopt(long newStamp) {
-        stamp = newStamp;
+    void adopt(long newIncarnation) {
+        announcedIncarnation = newIncarnation;
     }
 
     /** The process ends, and with it everything in memory. */
-    void die() {
+    void terminate() {
         machine = null;
-        whole = null;
+        nodeMachine = null;
         stopping = false;
         handingOver = false;
         links.clear();
         timers.clear();
         dialling.clear();
         inbox.clear();
-        contactsMet.clear();
+        reachedContacts.clear();
     }
 
     /** It ends as soon as enough others know that it leaves. */
-    void stopWhenParted() {
+    void stopAfterLeave() {
         stopping = true;
     }
 
     /** Returns true once in each incarnation. */
-    boolean beginsHandOver() {
+    boolean tryBeginHandOver() {
         boolean first = !handingOver;
         handingOver = true;
         return first;
     }
 
-    boolean stopsWhenParted() {
+    boolean isStopping() {
         return stopping;
     }
 
@@ -199,8 +199,8 @@ final class SimNode {
         return links.remove(link.other(this).id(), link);
     }
 
-    void contacts(List<SimNode> own) {
-        contacts = own;
+    void contacts(List<SimNode> nodeContacts) {
+        contacts = nodeContacts;
     }
 
     /** Its own contacts if it has been given any, otherwise those of the cluster. */
@@ -208,13 +208,13 @@ final class SimNode {
         return contacts == null ? common : contacts;
     }
 
-    void met(NodeId contact) {
-        contactsMet.add(contact);
+    void markReached(NodeId contact) {
+        reachedContacts.add(contact);
     }
 
     /** Whether a contact was reached before, or the machine knows it. */
-    boolean hasMet(NodeId contact) {
-        return contactsMet.contains(contact) || (machine != null && machine.knows(contact));
+    boolean knowsContact(NodeId contact) {
+        return reachedContacts.contains(contact) || (machine != null && machine.knows(contact));
     }
 
     boolean beginDial(NodeId to) {
@@ -234,7 +234,7 @@ final class SimNode {
     }
 
     /** Whether the timer is set with this token. Afterwards it is no longer set. */
-    boolean fires(ProtocolTimer timer, Object token) {
+    boolean tryFire(ProtocolTimer timer, Object token) {
         return timers.remove(timer, token);
     }
 }

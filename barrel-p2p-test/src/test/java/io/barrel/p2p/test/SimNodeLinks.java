@@ -1,7 +1,7 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.node.NodeLinks;
-import io.barrel.p2p.transport.Link;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.node.NodeLinks;
 import io.barrel.p2p.wire.NodeId;
 
 /**
@@ -49,12 +49,12 @@ final class SimNodeLinks implements NodeLinks {
     }
 
     @Override
-    public boolean hasRoom(NodeId peer, int lane) {
+    public boolean isWritable(NodeId peer, int lane) {
         return isLinked(peer);
     }
 
     @Override
-    public boolean heardWithin(NodeId peer, long millis) {
+    public boolean receivedWithin(NodeId peer, long millis) {
         SimLink link = node.link(peer);
         if (link == null || link.isCut()) {
             return false;
@@ -63,6 +63,6 @@ final class SimNodeLinks implements NodeLinks {
             return false;
         }
         SimNode other = link.other(node);
-        return other.answers() && !link.isMute(other) && paths.carries(other, node);
+        return other.isResponsive() && !link.isMute(other) && paths.isReachable(other, node);
     }
 }

@@ -3,19 +3,19 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.PeerDown;
-import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.machine.ProtocolOutput;
-import io.barrel.p2p.machine.ProtocolTimer;
-import io.barrel.p2p.membership.MembershipInput;
-import io.barrel.p2p.membership.MembershipOutput;
-import io.barrel.p2p.membership.MembershipTimer;
-import io.barrel.p2p.messaging.ExchangeOutput;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.relay.RelayOutput;
-import io.barrel.p2p.replica.SyncOutput;
-import io.barrel.p2p.roster.RosterOutput;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipTimer;
+import io.barrel.p2p.internal.protocol.relay.RelayOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.EnumMap;
@@ -78,7 +78,7 @@ final class SimOutputs {
             public void schedule(ProtocolTimer timer, long delayMillis) {
                 Object token = new Object();
                 node.arm(timer, token);
-                network.after(delayMillis, () -> network.reach(node, () -> fire(node, timer, token)));
+                network.after(delayMillis, () -> network.dispatch(node, () -> fire(node, timer, token)));
             }
 
             @Override
@@ -88,14 +88,14 @@ final class SimOutputs {
 
             @Override
             public void emit(ProtocolOutput output) {
-                carryOut(node, output);
+                apply(node, output);
             }
         };
     }
 
-    void carryOut(SimNode node, ProtocolOutput output) {
+    void apply(SimNode node, ProtocolOutput output) {
         if (output instanceof ExchangeOutput of) {
-            messages.carryOut(node, of);
+            messages.apply(node, of);
         } else if (output instanceof RelayOutput.ConnectOver connect) {
             links.relays().connect(node, connect);
         } else if (output instanceof RelayOutput.Renew renew) {
@@ -103,26 +103,26 @@ final class SimOutputs {
         } else if (output instanceof RelayOutput.Abandon abandon) {
             links.relays().abandon(node, abandon.route());
         } else if (output instanceof RelayOutput.Arrived arrived) {
-            links.relays().arrived(node, arrived.packet());
+            links.relays().onPacket(node, arrived.packet());
         } else if (output instanceof MembershipOutput.Emit emit) {
             count(emit.event());
         } else if (output instanceof RosterOutput.Probe probe) {
             links.probe(node, probe.peer().node(), probe.lasting());
         } else if (output instanceof NodeOutput.Parted) {
-            network.parted(node);
+            network.onLeaveAcknowledged(node);
         } else if (output instanceof MembershipOutput.SeekContact) {
             links.seek(node, network.contactsOf(node), 0);
         } else if (output instanceof MembershipOutput.SeekStranger) {
-            links.seekStranger(node, network.contactsOf(node));
+            links.seekUnknownContact(node, network.contactsOf(node));
         } else if (output instanceof SyncOutput.TryContacts) {
             links.tryContacts(node, network.contactsOf(node));
         } else if (output instanceof NodeOutput.FindContact find) {
             links.findContact(node, network.contactsOf(node), find.except());
         } else if (output instanceof NodeOutput.OfSync of) {
-            disk(node).carryOut(of);
+            disk(node).apply(of);
             listener.accept(node, output);
         } else if (output instanceof NodeOutput.HandedOver) {
-            network.handedOver(node);
+            network.onHandedOver(node);
             listener.accept(node, output);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             node.adopt(adopt.incarnation());
@@ -130,9 +130,9 @@ final class SimOutputs {
             node.adopt(setBack.incarnation());
             links.renew(node);
         } else if (output instanceof NodeOutput.Keep keep) {
-            disk(node).keep(keep);
+            disk(node).enqueue(keep);
         } else if (output instanceof NodeOutput.Revoked revoked) {
-            links.expel(node, revoked.node());
+            links.closeRevoked(node, revoked.node());
         } else {
             listener.accept(node, output);
             if (output instanceof NodeOutput.Emit emit) {
@@ -142,10 +142,10 @@ final class SimOutputs {
     }
 
     private void fire(SimNode node, ProtocolTimer timer, Object token) {
-        if (!node.fires(timer, token)) {
+        if (!node.tryFire(timer, token)) {
             return;
         }
-        if (node.whole() != null) {
+        if (node.nodeMachine() != null) {
             network.input(node, new NodeInput.TimerFired(timer));
         } else if (timer instanceof MembershipTimer of) {
             network.input(node, new MembershipInput.TimerFired(of));

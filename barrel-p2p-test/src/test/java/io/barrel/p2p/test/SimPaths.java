@@ -18,7 +18,7 @@ final class SimPaths {
     private final SimTimes times;
     private final SplittableRandom random;
     private final long seed;
-    private final List<Rate> rates = new ArrayList<>();
+    private final List<LossRule> rates = new ArrayList<>();
     private @Nullable Latency latency;
     private int[] island;
     private double loss;
@@ -33,7 +33,7 @@ final class SimPaths {
     }
 
     /** The loss from some nodes to others, which replaces the general one. */
-    private record Rate(BitSet from, BitSet to, double loss) {}
+    private record LossRule(BitSet from, BitSet to, double loss) {}
 
     void latency(@Nullable Latency newLatency) {
         latency = newLatency;
@@ -44,7 +44,7 @@ final class SimPaths {
     }
 
     void loss(List<SimNode> from, List<SimNode> to, double probability) {
-        rates.add(new Rate(indexes(from), indexes(to), probability));
+        rates.add(new LossRule(indexes(from), indexes(to), probability));
     }
 
     private static BitSet indexes(List<SimNode> nodes) {
@@ -73,7 +73,7 @@ final class SimPaths {
 
     private double rate(SimNode from, SimNode to) {
         for (int i = rates.size() - 1; i >= 0; i--) {
-            Rate rate = rates.get(i);
+            LossRule rate = rates.get(i);
             if (rate.from.get(from.index()) && rate.to.get(to.index())) {
                 return rate.loss;
             }
@@ -82,17 +82,17 @@ final class SimPaths {
     }
 
     /** Whether anything that one node sends arrives at the other. */
-    boolean carries(SimNode from, SimNode to) {
+    boolean isReachable(SimNode from, SimNode to) {
         return island[from.index()] == island[to.index()] && rate(from, to) < 1;
     }
 
     /** Whether two nodes can have a link. */
-    boolean connects(SimNode one, SimNode other) {
-        return carries(one, other) && carries(other, one);
+    boolean canConnect(SimNode one, SimNode other) {
+        return isReachable(one, other) && isReachable(other, one);
     }
 
     /** How long a message takes, if no packet of it is lost. */
-    long way(SimNode from, SimNode to) {
+    long delay(SimNode from, SimNode to) {
         Latency chosen = latency;
         if (chosen == null) {
             return random.nextInt(times.latencyMin(), times.latencyMax());
@@ -103,7 +103,7 @@ final class SimPaths {
     /**
      * The delay of a message from retransmitting its lost packets, with exponential backoff.
      */
-    long repeats(SimNode from, SimNode to) {
+    long retransmitDelay(SimNode from, SimNode to) {
         double rate = rate(from, to);
         if (rate <= 0) {
             return 0;

@@ -1,33 +1,33 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.claim.ClaimReplica;
-import io.barrel.p2p.claim.ClaimView;
-import io.barrel.p2p.clock.ClockNews;
-import io.barrel.p2p.error.UnhandledCaseException;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.Broadcast;
-import io.barrel.p2p.gossip.GossipOutput;
 import io.barrel.p2p.gossip.GossipStatus;
-import io.barrel.p2p.map.MapsReplica;
-import io.barrel.p2p.messaging.Call;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.node.NodeMachine;
-import io.barrel.p2p.node.NodeOutput;
-import io.barrel.p2p.replica.Answer;
-import io.barrel.p2p.replica.Command;
-import io.barrel.p2p.replica.DurablePart;
-import io.barrel.p2p.replica.LwwMap;
-import io.barrel.p2p.replica.MapPart;
-import io.barrel.p2p.replica.PartNotice;
-import io.barrel.p2p.replica.PartOutput;
-import io.barrel.p2p.revocation.RevocationBook;
-import io.barrel.p2p.revocation.Revoke;
-import io.barrel.p2p.revocation.SealedRevocation;
+import io.barrel.p2p.internal.base.clock.ClockSkewReport;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
+import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.DurableState;
+import io.barrel.p2p.internal.protocol.replica.LwwMap;
+import io.barrel.p2p.internal.protocol.replica.LwwMapState;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.internal.state.revocation.IssuedRevocation;
+import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
+import io.barrel.p2p.internal.state.revocation.Revoke;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.service.ServiceReplica;
 import io.barrel.p2p.roster.Member;
-import io.barrel.p2p.schedule.ScheduleReplica;
-import io.barrel.p2p.security.NodeIdentity;
-import io.barrel.p2p.service.ServiceReplica;
-import io.barrel.p2p.store.DurableParts;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -63,10 +63,10 @@ public final class SimProtocols {
         default void refused(int node, NodeOutput.Refused refused) {}
 
         /** A replicated state has notified its clients. */
-        default void notified(int node, PartNotice notice) {}
+        default void notified(int node, StateNotice notice) {}
 
         /** A replicated state has answered a command of the application. */
-        default void answered(int node, Command command, Answer answer) {}
+        default void answered(int node, StateCommand command, CommandResult answer) {}
 
         /** A durable state has asked something of the disk, or has something to report. */
         default void sync(int node, NodeOutput.OfSync output) {}
@@ -75,7 +75,7 @@ public final class SimProtocols {
         default void handedOver(int node, NodeOutput.HandedOver result) {}
 
         /** A node noticed something about clocks. */
-        default void clocks(int node, ClockNews news) {}
+        default void clocks(int node, ClockSkewReport news) {}
     }
 
     /** Messages of one kind, since the last {@link #measure}. */
@@ -128,7 +128,7 @@ public final class SimProtocols {
     /** A node publishes a broadcast. */
     public void publish(int node, String topic, byte[] payload) {
         SimNode publisher = network.node(node);
-        network.reach(
+        network.dispatch(
                 publisher, () -> network.input(publisher, new NodeInput.Publish(topic, ByteBuffer.wrap(payload))));
     }
 
@@ -138,12 +138,12 @@ public final class SimProtocols {
     }
 
     /** The application of a node sends a message. */
-    void send(int node, Call call) {
+    void send(int node, OutboundCall call) {
         network.messages().send(network.node(node), call);
     }
 
     /** How often a node was started. */
-    int life(int node) {
+    int incarnation(int node) {
         return network.node(node).incarnation();
     }
 
@@ -168,7 +168,7 @@ public final class SimProtocols {
     /** Gives a node an input that no other node has caused, such as a message of a hostile node. */
     public void inject(int node, NodeInput input) {
         SimNode target = network.node(node);
-        network.reach(target, () -> network.input(target, input));
+        network.dispatch(target, () -> network.input(target, input));
     }
 
     /** Does the same as {@link #inject}, after some time. */
@@ -180,12 +180,12 @@ public final class SimProtocols {
      * Runs a task of a node's application after some time. Does nothing if the node has ended or restarted by then. If
      * it is paused, the task runs when it continues.
      */
-    void later(int node, int life, Duration delay, Runnable task) {
+    void later(int node, int incarnation, Duration delay, Runnable task) {
         SimNode target = network.node(node);
         network.after(
                 delay.toMillis(),
-                () -> network.reach(target, () -> {
-                    if (target.isUp(life)) {
+                () -> network.dispatch(target, () -> {
+                    if (target.isUp(incarnation)) {
                         task.run();
                     }
                 }));
@@ -199,9 +199,9 @@ public final class SimProtocols {
     /** Runs a task when the changes submitted to a node so far are on its disk; never if the node ends before. */
     void stored(int node, Runnable task) {
         SimNode target = network.node(node);
-        int life = target.incarnation();
-        network.reach(target, () -> {
-            if (target.isUp(life)) {
+        int incarnation = target.incarnation();
+        network.dispatch(target, () -> {
+            if (target.isUp(incarnation)) {
                 disk(node).stored(task);
             }
         });
@@ -218,15 +218,16 @@ public final class SimProtocols {
     }
 
     /** The revocations of a node, which it keeps over restarts. */
-    public RevocationBook revocations(int node) {
-        return network.node(node).book();
+    public RevocationRegistry revocations(int node) {
+        return network.node(node).revocations();
     }
 
     /** A node revokes another. */
-    public void revoke(int node, NodeIdentity identity, NodeId whom, String reason) {
+    public void revoke(int node, NodeIdentity identity, NodeId revoked, String reason) {
         SimNode issuer = network.node(node);
-        SealedRevocation revocation = issuer.book().issue(identity, whom, List.of(), reason, network.wall(issuer));
-        network.reach(issuer, () -> network.input(issuer, new NodeInput.Told(new Revoke(revocation))));
+        IssuedRevocation revocation =
+                issuer.revocations().issue(identity, revoked, List.of(), reason, network.wall(issuer));
+        network.dispatch(issuer, () -> network.input(issuer, new NodeInput.Execute(new Revoke(revocation))));
     }
 
     /** The members as a node knows them. */
@@ -236,30 +237,30 @@ public final class SimProtocols {
 
     /** The services as a node knows them. */
     public ServiceReplica services(int node) {
-        return machine(node).part(ServiceReplica.NAME, ServiceReplica.class);
+        return machine(node).state(ServiceReplica.NAME, ServiceReplica.class);
     }
 
     /** Who holds which seats, according to a node. */
     public ClaimView claims(int node) {
-        return machine(node).part(ClaimReplica.NAME, ClaimReplica.class).view();
+        return machine(node).state(ClaimReplica.NAME, ClaimReplica.class).view();
     }
 
     /** The synchronization of the maps and reminders of a node that is up. */
-    public DurableParts sync(int node) {
+    public DurableStates sync(int node) {
         NodeMachine machine = machine(node);
-        return new DurableParts(
-                machine.part(MapsReplica.NAME, DurablePart.class).sync(),
-                machine.part(ScheduleReplica.NAME, DurablePart.class).sync());
+        return new DurableStates(
+                machine.state(MapsReplica.NAME, DurableState.class).sync(),
+                machine.state(ScheduleReplica.NAME, DurableState.class).sync());
     }
 
     /** A replicated map, as a node knows it. */
     public LwwMap map(int node, String name) {
-        return machine(node).part(MapPart.PREFIX + name, MapPart.class).map();
+        return machine(node).state(LwwMapState.PREFIX + name, LwwMapState.class).map();
     }
 
     /** The machines of a node that is up. */
     public NodeMachine machine(int node) {
-        NodeMachine machine = network.node(node).whole();
+        NodeMachine machine = network.node(node).nodeMachine();
         if (machine == null) {
             throw new IllegalStateException("node " + node + " is down, or runs only HyParView");
         }

@@ -1,10 +1,10 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.relay.RelayOutput;
+import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.relay.RelayOutput;
 import io.barrel.p2p.wire.NodeId;
-import io.barrel.p2p.wire.Route;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,22 +19,22 @@ import java.util.Map;
 final class SimRelays {
 
     /** How long QUIC waits before it sends again, and how often it does. */
-    private static final int REPEAT = 500;
+    private static final int RETRANSMIT_MILLIS = 500;
 
-    private static final int REPEATS = 3;
+    private static final int MAX_RETRANSMITS = 3;
 
     private final SimNetwork network;
     private final SimLinks links;
     private final SimPaths paths;
-    private final Map<Long, Flight> flights = new HashMap<>();
-    private final Map<Direction, Deque<Flight>> waiting = new HashMap<>();
+    private final Map<Long, InFlightMessage> flights = new HashMap<>();
+    private final Map<Direction, Deque<InFlightMessage>> waiting = new HashMap<>();
     private long last;
 
     /** One direction of a link. */
     private record Direction(SimLink link, SimNode to) {}
 
     /** A message in flight. */
-    private record Flight(long id, Direction way, int epoch, ProtocolMessage message) {}
+    private record InFlightMessage(long id, Direction direction, int epoch, ProtocolMessage message) {}
 
     SimRelays(SimNetwork network, SimLinks links, SimPaths paths) {
         this.network = network;
@@ -47,21 +47,25 @@ final class SimRelays {
         NodeId peer = connect.peer().node();
         SimNode to = network.find(peer);
         int incarnation = node.incarnation();
-        long due = to == null ? 0 : 3L * connect.route().nodes().size() * paths.way(node, to);
+        long due = to == null ? 0 : 3L * connect.route().nodes().size() * paths.delay(node, to);
         network.after(
                 due,
-                () -> network.reach(node, () -> {
+                () -> network.dispatch(node, () -> {
                     if (!node.isUp(incarnation)) {
                         return;
                     }
-                    if (to != null && node.link(peer) == null && carries(connect.route()) && !links.refuses(node, to)) {
+                    if (to != null
+                            && node.link(peer) == null
+                            && isUsable(connect.route())
+                            && !links.refuses(node, to)) {
                         establish(node, to, connect.route());
                     }
                     if (to != null && node.link(peer) != null) {
                         network.linked(node, to);
                     } else {
                         network.after(
-                                links.dialTimeout(), () -> network.reach(node, () -> links.connectFailed(node, peer)));
+                                links.dialTimeout(),
+                                () -> network.dispatch(node, () -> links.connectFailed(node, peer)));
                     }
                 }));
     }
@@ -70,11 +74,11 @@ final class SimRelays {
         SimLink link = new SimLink(node, to, route, network.now());
         node.attach(link);
         to.attach(link);
-        network.reach(to, () -> network.linked(to, node));
+        network.dispatch(to, () -> network.linked(to, node));
     }
 
     /** Whether each node of a route answers and has a link to the next, and the last has no other link to the first. */
-    private boolean carries(Route route) {
+    private boolean isUsable(Route route) {
         List<NodeId> nodes = route.nodes();
         for (int i = 0; i + 1 < nodes.size(); i++) {
             SimNode node = network.find(nodes.get(i));
@@ -82,12 +86,12 @@ final class SimRelays {
             if (node == null
                     || link == null
                     || link.isCut()
-                    || !link.other(node).answers()) {
+                    || !link.other(node).isResponsive()) {
                 return false;
             }
         }
         SimNode target = network.find(route.target());
-        return target != null && target.answers() && target.link(route.origin()) == null;
+        return target != null && target.isResponsive() && target.link(route.origin()) == null;
     }
 
     /** Dials a node directly that is linked over others. If it answers, the others are no longer needed. */
@@ -97,11 +101,11 @@ final class SimRelays {
             return;
         }
         SimNode to = link.other(node);
-        network.after(3 * paths.way(node, to), () -> {
-            if (node.link(peer) == link && !link.isCut() && link.route(node) != null && paths.connects(node, to)) {
+        network.after(3 * paths.delay(node, to), () -> {
+            if (node.link(peer) == link && !link.isCut() && link.route(node) != null && paths.canConnect(node, to)) {
                 link.becomeDirect();
-                network.reach(node, () -> network.relinked(node, to));
-                network.reach(to, () -> network.relinked(to, node));
+                network.dispatch(node, () -> network.relinked(node, to));
+                network.dispatch(to, () -> network.relinked(to, node));
             }
         });
     }
@@ -112,49 +116,49 @@ final class SimRelays {
         if (link != null && route.equals(link.route(node))) {
             network.after(0, () -> {
                 if (node.link(route.target()) == link) {
-                    links.hangUp(link, node);
+                    links.closeIdle(link, node);
                 }
             });
         }
     }
 
     void send(SimLink link, SimNode from, ProtocolMessage message) {
-        Direction way = new Direction(link, link.other(from));
-        Flight flight = new Flight(++last, way, link.epoch(), message);
+        Direction direction = new Direction(link, link.other(from));
+        InFlightMessage flight = new InFlightMessage(++last, direction, link.epoch(), message);
         flights.put(flight.id, flight);
-        waiting.computeIfAbsent(way, key -> new ArrayDeque<>()).add(flight);
-        fly(from, flight, 0);
+        waiting.computeIfAbsent(direction, key -> new ArrayDeque<>()).add(flight);
+        transmit(from, flight, 0);
     }
 
-    private void fly(SimNode from, Flight flight, int repeats) {
-        SimLink link = flight.way.link;
+    private void transmit(SimNode from, InFlightMessage flight, int retransmits) {
+        SimLink link = flight.direction.link;
         Route route = link.route(from);
         if (route == null || link.isCut() || link.epoch() != flight.epoch || !flights.containsKey(flight.id)) {
             flights.remove(flight.id);
             return;
         }
-        if (repeats == REPEATS) {
+        if (retransmits == MAX_RETRANSMITS) {
             links.lose(link);
             return;
         }
         ByteBuffer packet = ByteBuffer.allocate(Long.BYTES).putLong(flight.id).flip();
-        network.after(0, () -> network.reach(from, () -> network.input(from, new NodeInput.Relay(route, packet))));
-        network.after(REPEAT, () -> fly(from, flight, repeats + 1));
+        network.after(0, () -> network.dispatch(from, () -> network.input(from, new NodeInput.Relay(route, packet))));
+        network.after(RETRANSMIT_MILLIS, () -> transmit(from, flight, retransmits + 1));
     }
 
     /** A packet has arrived at the end of its route. */
-    void arrived(SimNode node, ByteBuffer packet) {
-        Flight flight = flights.get(packet.getLong(packet.position()));
-        if (flight == null || flight.way.to != node) {
+    void onPacket(SimNode node, ByteBuffer packet) {
+        InFlightMessage flight = flights.get(packet.getLong(packet.position()));
+        if (flight == null || flight.direction.to != node) {
             return;
         }
-        SimLink link = flight.way.link;
-        Deque<Flight> before = waiting.getOrDefault(flight.way, new ArrayDeque<>());
+        SimLink link = flight.direction.link;
+        Deque<InFlightMessage> before = waiting.getOrDefault(flight.direction, new ArrayDeque<>());
         while (!before.isEmpty() && before.element().id <= flight.id) {
-            Flight arrived = before.remove();
+            InFlightMessage arrived = before.remove();
             flights.remove(arrived.id);
             if (!link.isCut() && link.epoch() == arrived.epoch) {
-                network.after(0, () -> network.reach(node, () -> links.receive(link, node, arrived.message)));
+                network.after(0, () -> network.dispatch(node, () -> links.receive(link, node, arrived.message)));
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.messaging.MessagingConfig;
-import io.barrel.p2p.node.NodeSettings;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.roster.RosterConfig;
@@ -19,7 +19,7 @@ import java.util.Map;
  * @param roster parameters of the roster
  * @param withRoster whether nodes take part in the roster; without it there are only broadcasts
  * @param maps names of the replicated maps
- * @param acquainted whether all rosters contain all nodes from the start, as if they had started at the same moment
+ * @param prefilledRosters whether all rosters contain all nodes from the start, as if they had started at the same moment
  * @param idleMillis silence after which a watched link is lost
  */
 public record SimSettings(
@@ -28,7 +28,7 @@ public record SimSettings(
         RosterConfig roster,
         boolean withRoster,
         List<String> maps,
-        boolean acquainted,
+        boolean prefilledRosters,
         long idleMillis) {
 
     /** By how many milliseconds the clocks of two nodes may differ before they refuse each other. */
@@ -40,19 +40,19 @@ public record SimSettings(
 
     /** A copy with replicated maps of these names. */
     public SimSettings withMaps(String... names) {
-        return new SimSettings(gossip, replica, roster, withRoster, List.of(names), acquainted, idleMillis);
+        return new SimSettings(gossip, replica, roster, withRoster, List.of(names), prefilledRosters, idleMillis);
     }
 
     /** A copy with broadcasts only, without a roster. */
     public SimSettings withoutRoster() {
-        return new SimSettings(gossip, replica, roster, false, maps, acquainted, idleMillis);
+        return new SimSettings(gossip, replica, roster, false, maps, prefilledRosters, idleMillis);
     }
 
     /**
      * A copy with rosters that contain all nodes from the start. They share their entries, which saves much memory in a
      * large cluster.
      */
-    public SimSettings withAcquaintance() {
+    public SimSettings withPrefilledRosters() {
         return new SimSettings(gossip, replica, roster, withRoster, maps, true, idleMillis);
     }
 

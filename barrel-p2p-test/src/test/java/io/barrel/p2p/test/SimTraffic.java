@@ -1,13 +1,13 @@
 package io.barrel.p2p.test;
 
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage;
-import io.barrel.p2p.machine.ProtocolMessage;
-import io.barrel.p2p.membership.MembershipMessage;
-import io.barrel.p2p.messaging.MessageFrame;
-import io.barrel.p2p.node.NodeFrames;
-import io.barrel.p2p.relay.RelayMessage;
-import io.barrel.p2p.replica.ReplicaFrame;
+import io.barrel.p2p.internal.node.NodeFrames;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.relay.RelayMessage;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
 import io.barrel.p2p.test.SimProtocols.Kind;
 import java.util.EnumMap;
 import java.util.Map;
@@ -16,18 +16,18 @@ import java.util.Map;
 final class SimTraffic {
 
     private final Map<Kind, long[]> counts = new EnumMap<>(Kind.class);
-    private boolean weighing;
+    private boolean countsBytes;
 
     /** Starts again from 0, with bytes or without. */
     void reset(boolean withBytes) {
         counts.clear();
-        weighing = withBytes;
+        countsBytes = withBytes;
     }
 
     void sent(ProtocolMessage message) {
         long[] count = counts.computeIfAbsent(kind(message), kind -> new long[2]);
         count[0]++;
-        if (weighing) {
+        if (countsBytes) {
             count[1] += NodeFrames.encode(message).size();
         }
     }

@@ -21,22 +21,22 @@ class StartingTogetherTests {
     @Test
     void nodesThatKnowEachOtherAreOneClusterTenSecondsAfterTheLastStart() {
         for (Duration apart : List.of(Duration.ZERO, Duration.ofMillis(300), Duration.ofSeconds(3))) {
-            assertOneCluster(NodeChoice.all(), apart);
+            assertOneCluster(NodeSelector.all(), apart);
         }
     }
 
     @Test
     void nodesThatKnowOneOnlyAreOneClusterThoughItStartsLast() {
         for (Duration apart : List.of(Duration.ofMillis(300), Duration.ofSeconds(15))) {
-            assertOneCluster(NodeChoice.node(4), apart);
+            assertOneCluster(NodeSelector.node(4), apart);
         }
     }
 
-    private static void assertOneCluster(NodeChoice contacts, Duration apart) {
+    private static void assertOneCluster(NodeSelector contacts, Duration apart) {
         for (long seed = 0; seed < SEEDS; seed++) {
             SimCluster cluster = SimCluster.of(5).seed(seed).times(BUSY).contactsAre(contacts);
             for (int node = 0; node < 5; node++) {
-                cluster.start(NodeChoice.node(node)).settle(node < 4 ? apart : TEN_SECONDS);
+                cluster.start(NodeSelector.node(node)).settle(node < 4 ? apart : TEN_SECONDS);
             }
             assertThat(cluster.connected()).as(cluster::summary).isTrue();
         }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.test;
 
-import static io.barrel.p2p.test.NodeChoice.all;
+import static io.barrel.p2p.test.NodeSelector.all;
 
 import io.barrel.p2p.map.ReplicatedMap;
 import java.time.Duration;
@@ -25,7 +25,7 @@ final class StoreScenario extends FaultScenario {
     private int written;
 
     StoreScenario(long seed) {
-        super(seed, cluster -> cluster.whole(SimSettings.DEFAULT));
+        super(seed, cluster -> cluster.fullStack(SimSettings.DEFAULT));
     }
 
     private ReplicatedMap<String, String> map(int node) {
@@ -39,7 +39,7 @@ final class StoreScenario extends FaultScenario {
         } else {
             int one = random().nextInt(size());
             int what = 100 + random().nextInt(8);
-            tell(what, one, 0);
+            addToTrace(what, one, 0);
             switch (what) {
                 case 100 -> cluster().protocols().disk(one).failures(random().nextInt(3) * 0.5);
                 case 101 -> cluster().crash(all()).settle(Duration.ofSeconds(1)).start(all());
@@ -47,7 +47,7 @@ final class StoreScenario extends FaultScenario {
                 default -> write(one);
             }
         }
-        look();
+        check();
     }
 
     /** No key is written twice, so that each value stays until it is removed. */
@@ -70,7 +70,7 @@ final class StoreScenario extends FaultScenario {
         }
     }
 
-    private void look() {
+    private void check() {
         cluster().up().forEach(node -> expect(node, stored.getOrDefault(node, Set.of())));
     }
 
@@ -84,8 +84,8 @@ final class StoreScenario extends FaultScenario {
     }
 
     @Override
-    void mend() {
-        super.mend();
+    void heal() {
+        super.heal();
         for (int node = 0; node < size(); node++) {
             cluster().protocols().disk(node).failures(0);
         }

@@ -2,8 +2,8 @@ package io.barrel.p2p.benchmarks;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.QuicRuntime;
-import io.barrel.p2p.transport.quic.QuicTransportProvider;
+import io.barrel.p2p.internal.io.quic.QuicTransportProvider;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
 
 /** The QUIC codec of a node. */
 enum Codec {
@@ -18,6 +18,6 @@ enum Codec {
                 new QuicRuntime(
                         this == INCUBATOR
                                 ? new QuicTransportProvider()
-                                : new io.barrel.p2p.transport.quic.netty.QuicTransportProvider()));
+                                : new io.barrel.p2p.internal.io.quic.netty.QuicTransportProvider()));
     }
 }

@@ -8,10 +8,10 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mockConstruction;
 
-import io.barrel.p2p.machine.Effects;
-import io.barrel.p2p.replica.PartInput;
-import io.barrel.p2p.replica.PartOutput;
-import io.barrel.p2p.revocation.RevocationReplica;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.state.revocation.RevocationReplica;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +55,7 @@ class EventOfAPartTests {
                     return null;
                 })
                 .given(part)
-                .handle(isA(PartInput.Told.class), anyLong());
+                .handle(isA(StateInput.Execute.class), anyLong());
     }
 
     static class Harbour {

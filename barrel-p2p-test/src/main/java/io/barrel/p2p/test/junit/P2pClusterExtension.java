@@ -59,7 +59,7 @@ final class P2pClusterExtension implements ParameterResolver, AfterEachCallback 
     public void afterEach(ExtensionContext context) {
         TestCluster cluster = context.getStore(NAMESPACE).remove(TestCluster.class, TestCluster.class);
         if (cluster != null) {
-            context.getExecutionException().ifPresent(failure -> failure.addSuppressed(new SeedOfRun(cluster.seed())));
+            context.getExecutionException().ifPresent(failure -> failure.addSuppressed(new SeedHint(cluster.seed())));
             cluster.close();
         }
     }

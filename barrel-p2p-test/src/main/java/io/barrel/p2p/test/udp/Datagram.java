@@ -35,9 +35,9 @@ final class Datagram {
     }
 
     /** Sets when it leaves. Datagrams are ordered by time, and then by their number. */
-    void leaves(long nanos, long turn) {
+    void scheduleAt(long nanos, long sequenceNumber) {
         due = nanos;
-        sequence = turn;
+        sequence = sequenceNumber;
     }
 
     /** When it leaves, on the clock of {@link System#nanoTime}. */
@@ -46,7 +46,7 @@ final class Datagram {
     }
 
     /** A copy with its own place in the queue. */
-    Datagram again() {
+    Datagram copy() {
         return new Datagram(flow, direction, payload);
     }
 

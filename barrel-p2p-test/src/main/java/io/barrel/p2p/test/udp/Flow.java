@@ -57,7 +57,7 @@ final class Flow {
     }
 
     /** A datagram that was held back leaves on its own. */
-    void left(Datagram datagram) {
+    void onSent(Datagram datagram) {
         held.remove(datagram.direction(), datagram);
     }
 

@@ -28,7 +28,7 @@ final class ProxyLoop implements Runnable {
 
     private static final int MAX_FLOWS = 1_024;
     private static final int MAX_DATAGRAM = 65_535;
-    private static final int READS_PER_TURN = 64;
+    private static final int MAX_READS_PER_SELECT = 64;
     private static final long HELD_NANOS = Duration.ofMillis(20).toNanos();
 
     private static final Logger log = LoggerFactory.getLogger(ProxyLoop.class);
@@ -40,9 +40,9 @@ final class ProxyLoop implements Runnable {
     private final Supplier<@Nullable InetSocketAddress> target;
     private final SplittableRandom random;
 
-    private final Map<Direction, Tally> tallies = new EnumMap<>(Direction.class);
+    private final Map<Direction, DirectionCounters> countersByDirection = new EnumMap<>(Direction.class);
     private final Map<InetSocketAddress, Flow> flows = new LinkedHashMap<>(16, 0.75f, true);
-    private final Departures departures = new Departures();
+    private final DatagramDelayQueue delayQueue = new DatagramDelayQueue();
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_DATAGRAM);
     private final Queue<CompletableFuture<@Nullable Void>> rebinds = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
@@ -60,22 +60,22 @@ final class ProxyLoop implements Runnable {
         this.target = target;
         this.random = new SplittableRandom(seed);
         for (Direction direction : Direction.values()) {
-            tallies.put(direction, new Tally());
+            countersByDirection.put(direction, new DirectionCounters());
         }
         this.selector = Selector.open();
         front.register(selector, SelectionKey.OP_READ);
     }
 
     ProxyCounts counts(Direction direction) {
-        return tally(direction).counts();
+        return counters(direction).counts();
     }
 
-    private Tally tally(Direction direction) {
-        Tally tally = tallies.get(direction);
-        if (tally == null) {
+    private DirectionCounters counters(Direction direction) {
+        DirectionCounters counters = countersByDirection.get(direction);
+        if (counters == null) {
             throw new IllegalStateException("no tally of " + direction);
         }
-        return tally;
+        return counters;
     }
 
     void rebind(CompletableFuture<@Nullable Void> done) {
@@ -96,7 +96,7 @@ final class ProxyLoop implements Runnable {
         try (selector;
                 front) {
             while (!closed) {
-                selector.select(departures.waitMillis(System.nanoTime()));
+                selector.select(delayQueue.waitMillis(System.nanoTime()));
                 rebindFlows();
                 read();
                 send();
@@ -143,7 +143,7 @@ final class ProxyLoop implements Runnable {
 
     /** Reads some datagrams: of any client if the flow is null, otherwise of the target. */
     private void read(DatagramChannel channel, @Nullable Flow flow) throws IOException {
-        for (int i = 0; i < READS_PER_TURN && channel.isOpen(); i++) {
+        for (int i = 0; i < MAX_READS_PER_SELECT && channel.isOpen(); i++) {
             buffer.clear();
             InetSocketAddress from = (InetSocketAddress) channel.receive(buffer);
             if (from == null) {
@@ -155,7 +155,7 @@ final class ProxyLoop implements Runnable {
             } else if (from.equals(target.get())) {
                 receive(flow, Direction.TO_CLIENT);
             } else {
-                tally(Direction.TO_CLIENT).dropped();
+                counters(Direction.TO_CLIENT).dropped();
             }
         }
     }
@@ -176,19 +176,19 @@ final class ProxyLoop implements Runnable {
     }
 
     private void receive(Flow flow, Direction direction) {
-        Tally tally = tally(direction);
-        tally.received();
-        UdpFaults fate = faults.apply(flow.client(), direction);
-        if (fate.blocked()) {
-            tally.blocked();
-        } else if (buffer.remaining() > fate.largest() || hits(fate.loss())) {
-            tally.lost();
+        DirectionCounters counters = counters(direction);
+        counters.received();
+        UdpFaults applied = faults.apply(flow.client(), direction);
+        if (applied.blocked()) {
+            counters.blocked();
+        } else if (buffer.remaining() > applied.largest() || hits(applied.loss())) {
+            counters.lost();
         } else {
             Datagram datagram = new Datagram(flow, direction, copy());
-            depart(datagram, fate);
-            if (hits(fate.duplicate())) {
-                tally.duplicated();
-                depart(datagram.again(), fate);
+            enqueue(datagram, applied);
+            if (hits(applied.duplicate())) {
+                counters.duplicated();
+                enqueue(datagram.copy(), applied);
             }
         }
     }
@@ -197,24 +197,24 @@ final class ProxyLoop implements Runnable {
         return ByteBuffer.allocate(buffer.remaining()).put(buffer).flip();
     }
 
-    private void depart(Datagram datagram, UdpFaults fate) {
+    private void enqueue(Datagram datagram, UdpFaults applied) {
         Flow flow = datagram.flow();
-        Tally tally = tally(datagram.direction());
-        long due = System.nanoTime() + fate.delay().toNanos() + jitter(fate.jitter());
-        if (hits(fate.reorder()) && flow.hold(datagram)) {
-            tally.reordered();
-            if (!departures.add(datagram, due + HELD_NANOS)) {
-                flow.left(datagram);
-                tally.dropped();
+        DirectionCounters counters = counters(datagram.direction());
+        long due = System.nanoTime() + applied.delay().toNanos() + jitter(applied.jitter());
+        if (hits(applied.reorder()) && flow.hold(datagram)) {
+            counters.reordered();
+            if (!delayQueue.add(datagram, due + HELD_NANOS)) {
+                flow.onSent(datagram);
+                counters.dropped();
             }
             return;
         }
-        if (!departures.add(datagram, due)) {
-            tally.dropped();
+        if (!delayQueue.add(datagram, due)) {
+            counters.dropped();
         }
         Datagram held = flow.release(datagram.direction());
         if (held != null) {
-            departures.move(held, due);
+            delayQueue.move(held, due);
         }
     }
 
@@ -228,13 +228,13 @@ final class ProxyLoop implements Runnable {
 
     private void send() {
         long now = System.nanoTime();
-        for (Datagram next = departures.poll(now); next != null; next = departures.poll(now)) {
-            next.flow().left(next);
-            Tally tally = tally(next.direction());
+        for (Datagram next = delayQueue.poll(now); next != null; next = delayQueue.poll(now)) {
+            next.flow().onSent(next);
+            DirectionCounters counters = counters(next.direction());
             if (send(next)) {
-                tally.forwarded();
+                counters.forwarded();
             } else {
-                tally.dropped();
+                counters.dropped();
             }
         }
     }

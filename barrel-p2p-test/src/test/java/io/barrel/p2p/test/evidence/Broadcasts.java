@@ -16,16 +16,16 @@ import java.util.function.IntUnaryOperator;
 final class Broadcasts {
 
     /** How long a broadcast is waited for: far longer than it takes, grafts included. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final String TOPIC = "evidence";
 
     private final SimCluster cluster;
     private final SimProtocols protocols;
-    private final Map<Integer, Fate> fates = new HashMap<>();
+    private final Map<Integer, DeliveryRecord> fates = new HashMap<>();
     private int next;
 
-    private static final class Fate {
+    private static final class DeliveryRecord {
 
         private int delivered;
         private int lastHop;
@@ -70,7 +70,7 @@ final class Broadcasts {
     }
 
     private void count(int number, int hops, boolean ownNode) {
-        Fate fate = fates.computeIfAbsent(number, key -> new Fate());
+        DeliveryRecord fate = fates.computeIfAbsent(number, key -> new DeliveryRecord());
         fate.delivered++;
         if (!ownNode) {
             fate.lastHop = Math.max(fate.lastHop, hops);
@@ -91,7 +91,7 @@ final class Broadcasts {
                     ByteBuffer.allocate(4).putInt(number).array());
             cluster.settle(apart);
         }
-        cluster.settle(PATIENCE);
+        cluster.settle(TIMEOUT);
         return outcome(numbers, cluster.up().size());
     }
 
@@ -103,7 +103,7 @@ final class Broadcasts {
         long hops = 0;
         long delivered = 0;
         for (int number : numbers) {
-            Fate fate = fates.getOrDefault(number, new Fate());
+            DeliveryRecord fate = fates.getOrDefault(number, new DeliveryRecord());
             double part = (double) fate.delivered / alive;
             each.add(part);
             reliability += part;

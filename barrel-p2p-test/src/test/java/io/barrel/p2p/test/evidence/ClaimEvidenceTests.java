@@ -1,14 +1,14 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.any;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.any;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.claim.ClaimOptions;
-import io.barrel.p2p.claim.ClaimOptions.Placement;
-import io.barrel.p2p.test.SeatWatch;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
+import io.barrel.p2p.test.SeatWorkload;
 import io.barrel.p2p.test.SimCluster;
 import io.barrel.p2p.test.SimSettings;
 import java.io.IOException;
@@ -36,21 +36,21 @@ class ClaimEvidenceTests {
     private static SimCluster joined(int nodes, long seed) {
         return SimCluster.of(nodes)
                 .seed(seed)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .contactsAre(all())
                 .settle(Duration.ofMinutes(1));
     }
 
-    private static void enterAll(SeatWatch watch, int nodes, ClaimOptions options) {
-        SeatWatch.nodes(nodes).forEach(node -> watch.enter(node, options));
+    private static void enterAll(SeatWorkload watch, int nodes, ClaimOptions options) {
+        SeatWorkload.nodes(nodes).forEach(node -> watch.enter(node, options));
     }
 
     @Test
     void leaderStaysForADayOfLostPackets() throws IOException {
         int nodes = 100;
         SimCluster cluster = joined(nodes, 1).loss(0.01);
-        SeatWatch watch = SeatWatch.of(cluster, GROUP);
+        SeatWorkload watch = SeatWorkload.of(cluster, GROUP);
         enterAll(watch, nodes, ELECTION);
         cluster.settle(Duration.ofHours(HOURS));
         new Table("nodes", "virtual_hours", "loss", "grants")
@@ -66,8 +66,8 @@ class ClaimEvidenceTests {
         int nodes = 10;
         List<Long> times = new ArrayList<>();
         for (long seed = 0; seed < SEEDS; seed++) {
-            SimCluster cluster = SimCluster.of(nodes).seed(seed).whole(SimSettings.DEFAULT);
-            SeatWatch watch = SeatWatch.of(cluster, GROUP);
+            SimCluster cluster = SimCluster.of(nodes).seed(seed).fullStack(SimSettings.DEFAULT);
+            SeatWorkload watch = SeatWorkload.of(cluster, GROUP);
             cluster.startedAtOnceThrough(any(3)).contactsAre(all());
             long begun = cluster.now();
             enterAll(watch, nodes, ELECTION);
@@ -88,7 +88,7 @@ class ClaimEvidenceTests {
     void leaderIsReplaced() throws IOException {
         int nodes = 10;
         SimCluster cluster = joined(nodes, 3);
-        SeatWatch watch = SeatWatch.of(cluster, GROUP);
+        SeatWorkload watch = SeatWorkload.of(cluster, GROUP);
         enterAll(watch, nodes, ELECTION);
         cluster.settle(Duration.ofSeconds(5));
         Table table = new Table("what", "times", "gap_p50_ms", "gap_p99_ms", "gap_most_ms");
@@ -123,7 +123,7 @@ class ClaimEvidenceTests {
     void shardsMoveOnlyWhereTheyMust() throws IOException {
         int nodes = 10;
         SimCluster cluster = joined(nodes + 1, 4);
-        SeatWatch watch = SeatWatch.of(cluster, GROUP);
+        SeatWorkload watch = SeatWorkload.of(cluster, GROUP);
         enterAll(watch, nodes, DIVISION);
         cluster.settle(Duration.ofMinutes(1));
         Table table = new Table("what", "moved", "fullest_of_even_share", "gap_p50_ms", "gap_p99_ms", "gap_most_ms");
@@ -151,7 +151,7 @@ class ClaimEvidenceTests {
         assertThat(watch.grants() - granted).isLessThanOrEqualTo(2 * SHARDS);
     }
 
-    private static void row(Table table, String what, SeatWatch watch, int before) {
+    private static void row(Table table, String what, SeatWorkload watch, int before) {
         List<Long> gaps = watch.takeGaps();
         table.add(
                 what,

@@ -33,7 +33,7 @@ class HyParViewShapeTests {
     }
 
     @Test
-    void fewerHearAFloodRightAfterMoreDiedAndTheViewsHealThat() {
+    void floodReliabilityDropsWithFailuresAndRecovers() {
         MassFailure half = failure(0.5);
         assertThat(half.after(10).reliability()).isGreaterThan(0.99);
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.half;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.half;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.membership.HyParViewConfig;

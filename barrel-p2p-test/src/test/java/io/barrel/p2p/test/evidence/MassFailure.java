@@ -1,9 +1,9 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.any;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.part;
+import static io.barrel.p2p.test.NodeSelector.any;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.fraction;
+import static io.barrel.p2p.test.NodeSelector.node;
 
 import io.barrel.p2p.test.Latency;
 import io.barrel.p2p.test.SimCluster;
@@ -33,7 +33,7 @@ final class MassFailure {
     /** Lets this part of the cluster's nodes die, and watches. */
     MassFailure(SimCluster cluster, double died) {
         before = Floods.through(cluster.overlay(), MESSAGES);
-        cluster.contactsAre(node()).crash(part(died));
+        cluster.contactsAre(node()).crash(fraction(died));
         alive = cluster.up().size();
         for (int second = 0; second <= WATCHED_SECONDS; second++) {
             afterSeconds.put(second, Floods.through(cluster.overlay(), MESSAGES));

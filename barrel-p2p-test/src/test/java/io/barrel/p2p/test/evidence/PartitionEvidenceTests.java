@@ -1,14 +1,14 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.part;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.fraction;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.node.NodeInput;
-import io.barrel.p2p.replica.MapCommand;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.MapCommand;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.test.SimCluster;
 import io.barrel.p2p.test.SimProtocols;
 import io.barrel.p2p.test.SimProtocols.Kind;
@@ -60,7 +60,7 @@ class PartitionEvidenceTests {
     private static void heal(int size, Table table) {
         SimCluster cluster = SimCluster.of(size)
                 .seed(3)
-                .whole(SimSettings.DEFAULT.withMaps(MAP))
+                .fullStack(SimSettings.DEFAULT.withMaps(MAP))
                 .joinedThrough(first())
                 .settle(Duration.ofMinutes(2));
         SplittableRandom random = new SplittableRandom(3);
@@ -74,7 +74,7 @@ class PartitionEvidenceTests {
         cluster.settle(Duration.ofMinutes(5));
         assertThat(maps(cluster)).hasSize(1);
 
-        cluster.partition(part(0.5)).settle(Duration.ofSeconds(30));
+        cluster.partition(fraction(0.5)).settle(Duration.ofSeconds(30));
         for (int i = 0; i < 2 * WRITES; i++) {
             write(protocols, random.nextInt(size), random.nextInt(2 * BEFORE), "apart " + i);
             cluster.settle(Duration.ofMillis(100));
@@ -121,7 +121,7 @@ class PartitionEvidenceTests {
     private static void write(SimProtocols protocols, int index, int key, String value) {
         protocols.inject(
                 index,
-                new NodeInput.Told(
+                new NodeInput.Execute(
                         new MapCommand(MAP, ByteString.copyFromUtf8("key-" + key), ByteString.copyFromUtf8(value))));
     }
 

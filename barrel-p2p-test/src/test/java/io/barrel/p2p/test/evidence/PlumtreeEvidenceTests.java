@@ -1,7 +1,7 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.node;
-import static io.barrel.p2p.test.NodeChoice.part;
+import static io.barrel.p2p.test.NodeSelector.fraction;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.test.OverlayGraph;
@@ -149,7 +149,7 @@ class PlumtreeEvidenceTests {
         SimCluster cluster = stable();
         Broadcasts broadcasts = new Broadcasts(cluster);
         broadcasts.send(WARM_UP, APART, number -> 0);
-        cluster.contactsAre(node()).crash(part(percent / 100.0));
+        cluster.contactsAre(node()).crash(fraction(percent / 100.0));
         int publisher = cluster.up().get(0);
         Broadcasts.Outcome during = broadcasts.send(AFTER_FAILURE, APART_AFTER_FAILURE, number -> publisher);
         double together = (double) cluster.components().get(0) / cluster.up().size();
@@ -158,7 +158,7 @@ class PlumtreeEvidenceTests {
     }
 
     private static SimCluster stable() {
-        return MassFailure.stable(SimCluster.of(NODES).seed(1).whole(SimSettings.DEFAULT.withoutRoster()));
+        return MassFailure.stable(SimCluster.of(NODES).seed(1).fullStack(SimSettings.DEFAULT.withoutRoster()));
     }
 
     /** Every node passes a flood on to all its active peers but the one it came from. */

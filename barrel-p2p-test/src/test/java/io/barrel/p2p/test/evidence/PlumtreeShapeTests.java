@@ -1,7 +1,7 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.part;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.fraction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.test.Latency;
@@ -25,7 +25,7 @@ class PlumtreeShapeTests {
         SimCluster cluster = SimCluster.of(NODES)
                 .seed(seed)
                 .latency(Latency.uniform(1, 3))
-                .whole(SimSettings.DEFAULT.withoutRoster())
+                .fullStack(SimSettings.DEFAULT.withoutRoster())
                 .joinedThrough(first(), Duration.ofMillis(25))
                 .settle(Duration.ofMinutes(2));
         Broadcasts broadcasts = new Broadcasts(cluster);
@@ -33,7 +33,7 @@ class PlumtreeShapeTests {
         Broadcasts.Outcome flood = broadcasts.send(1, APART, number -> 0);
         broadcasts.send(20, APART, number -> 0);
         Broadcasts.Outcome settled = broadcasts.send(20, APART, number -> 0);
-        cluster.crash(part(0.5));
+        cluster.crash(fraction(0.5));
         int publisher = cluster.up().get(0);
         Broadcasts.Outcome during = broadcasts.send(20, APART, number -> publisher);
 

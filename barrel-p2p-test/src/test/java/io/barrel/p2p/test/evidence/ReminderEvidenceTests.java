@@ -1,11 +1,11 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.test.ReminderWatch;
+import io.barrel.p2p.test.ReminderWorkload;
 import io.barrel.p2p.test.SimCluster;
 import io.barrel.p2p.test.SimSettings;
 import java.time.Duration;
@@ -23,10 +23,10 @@ class ReminderEvidenceTests {
         int nodes = 5;
         SimCluster cluster = SimCluster.of(nodes)
                 .seed(37)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofMinutes(1));
-        ReminderWatch watch = new ReminderWatch(cluster, Duration.ofMillis(10));
+        ReminderWorkload watch = new ReminderWorkload(cluster, Duration.ofMillis(10));
         for (int node = 0; node < nodes; node++) {
             watch.handle(node);
         }

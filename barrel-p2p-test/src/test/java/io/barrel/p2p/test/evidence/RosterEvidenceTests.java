@@ -1,8 +1,8 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.all;
-import static io.barrel.p2p.test.NodeChoice.first;
-import static io.barrel.p2p.test.NodeChoice.node;
+import static io.barrel.p2p.test.NodeSelector.all;
+import static io.barrel.p2p.test.NodeSelector.first;
+import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.MemberDown;
@@ -10,9 +10,9 @@ import io.barrel.p2p.event.MemberSuspected;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceUnregistered;
-import io.barrel.p2p.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.state.service.ServiceCommand;
 import io.barrel.p2p.roster.MemberStatus;
-import io.barrel.p2p.service.ServiceCommand;
 import io.barrel.p2p.test.SimCluster;
 import io.barrel.p2p.test.SimProtocols;
 import io.barrel.p2p.test.SimProtocols.Kind;
@@ -133,7 +133,7 @@ class RosterEvidenceTests {
         for (int seconds : new int[] {10, 20, 30, 60, 120, 300}) {
             for (int round = 0; round < 5; round++) {
                 int paused = 1 + random.nextInt(NODES - 1);
-                Witnesses witnesses = new Witnesses(cluster::now, paused);
+                MemberEventRecorder witnesses = new MemberEventRecorder(cluster::now, paused);
                 cluster.protocols().listen(witnesses);
                 cluster.pause(node(paused))
                         .settle(Duration.ofSeconds(seconds))
@@ -172,7 +172,7 @@ class RosterEvidenceTests {
             List<Long> dead = new ArrayList<>();
             for (int crash = 0; crash < CRASHES; crash++) {
                 int victim = 1 + crash * 3;
-                Witnesses witnesses = new Witnesses(cluster::now, victim);
+                MemberEventRecorder witnesses = new MemberEventRecorder(cluster::now, victim);
                 cluster.protocols().listen(witnesses);
                 cluster.crash(node(victim)).settle(Duration.ofMinutes(1));
                 assertThat(witnesses.dead())
@@ -237,7 +237,7 @@ class RosterEvidenceTests {
         return SimCluster.of(nodes)
                 .seed(5)
                 .times(TIMES)
-                .whole(SimSettings.DEFAULT)
+                .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first());
     }
 
@@ -245,7 +245,7 @@ class RosterEvidenceTests {
         cluster.settle(Duration.ofMinutes(1));
         cluster.up()
                 .forEach(index -> cluster.protocols()
-                        .inject(index, new NodeInput.Told(new ServiceCommand.Offer(SERVICE, Map.of()))));
+                        .inject(index, new NodeInput.Execute(new ServiceCommand.Offer(SERVICE, Map.of()))));
         return cluster;
     }
 
@@ -265,7 +265,7 @@ class RosterEvidenceTests {
         SimCluster cluster = SimCluster.of(nodes)
                 .seed(5)
                 .times(TIMES)
-                .whole(SimSettings.DEFAULT.withAcquaintance())
+                .fullStack(SimSettings.DEFAULT.withPrefilledRosters())
                 .contactsAre(node())
                 .start(all());
         SplittableRandom random = new SplittableRandom(5);

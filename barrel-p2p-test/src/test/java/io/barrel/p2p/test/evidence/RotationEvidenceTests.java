@@ -1,6 +1,6 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.first;
+import static io.barrel.p2p.test.NodeSelector.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.membership.HyParViewConfig;

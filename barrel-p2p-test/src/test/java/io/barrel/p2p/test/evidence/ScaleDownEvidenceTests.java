@@ -1,6 +1,6 @@
 package io.barrel.p2p.test.evidence;
 
-import static io.barrel.p2p.test.NodeChoice.first;
+import static io.barrel.p2p.test.NodeSelector.first;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.test.ScaleDown;
@@ -24,7 +24,7 @@ class ScaleDownEvidenceTests {
     private static final SimTimes TIMES = new SimTimes(1, 20, 2_000, 2_500, 1_000, 3_000, 30_000);
 
     @Test
-    void whoStaysKnowsWithinSecondsWhoLeft() throws IOException {
+    void remainingNodesLearnOfEachLeaveWithinSeconds() throws IOException {
         Table table = new Table(
                 "stopped_percent",
                 "of_them_killed",
@@ -45,7 +45,7 @@ class ScaleDownEvidenceTests {
                     SimCluster cluster = SimCluster.of(NODES)
                             .seed(seed)
                             .times(TIMES)
-                            .whole(SimSettings.DEFAULT.withAcquaintance())
+                            .fullStack(SimSettings.DEFAULT.withPrefilledRosters())
                             .joinedThrough(first())
                             .settle(Duration.ofMinutes(1));
                     ScaleDown run =

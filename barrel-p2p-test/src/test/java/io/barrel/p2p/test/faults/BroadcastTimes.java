@@ -35,7 +35,8 @@ class BroadcastTimes {
     @Test
     void lastOfTenProcesses(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        try (Cluster cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("ten"), Pace.DEFAULT)) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("ten"), TimingProfile.DEFAULT)) {
             cluster.startAll();
             cluster.awaitSound();
             List<NodeProcess> nodes =
@@ -59,18 +60,19 @@ class BroadcastTimes {
     @Test
     void framesOfASettledTreeOfTwelveAndAtRest(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        try (Cluster cluster = new Cluster(TREE, directory, Convergence.DIRECTORY.resolve("twelve"), Pace.DEFAULT)) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(TREE, directory, Convergence.DIRECTORY.resolve("twelve"), TimingProfile.DEFAULT)) {
             cluster.startAll();
             cluster.awaitSound();
             List<NodeProcess> nodes =
                     IntStream.rangeClosed(1, TREE).mapToObj(cluster::node).toList();
             broadcasts(nodes.subList(0, 1), nodes, "warm-up", WARM_UP);
-            Cluster.pass(REST);
+            ProcessCluster.pass(REST);
             List<Long> before = sent(nodes);
             broadcasts(nodes.subList(0, 1), nodes, "one", WARM_UP);
-            Cluster.pass(SETTLED);
+            ProcessCluster.pass(SETTLED);
             List<Long> one = sent(nodes);
-            Cluster.pass(REST);
+            ProcessCluster.pass(REST);
             List<Long> rest = sent(nodes);
             String lines = String.format(
                     Locale.ROOT,
@@ -111,7 +113,7 @@ class BroadcastTimes {
             String text = String.format(Locale.ROOT, "%-64s", phase + "-" + i).replace(' ', '.');
             NodeProcess publisher = publishers.get(i % publishers.size());
             long begin = publisher.publish(text);
-            Cluster.pass(UNDER_WAY);
+            ProcessCluster.pass(UNDER_WAY);
             long last = 0;
             for (NodeProcess node : nodes) {
                 if (node != publisher) {
@@ -126,6 +128,6 @@ class BroadcastTimes {
     private static long arrival(NodeProcess node, String text) {
         return await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
-                .until(() -> node.heardAt(text), time -> time != 0);
+                .until(() -> node.deliveredAt(text), time -> time != 0);
     }
 }

@@ -31,7 +31,8 @@ class DetectionTimes {
     @Test
     void eachNeighbourNoticesEachFault(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        try (Cluster cluster = new Cluster(VICTIM, directory, Convergence.DIRECTORY.resolve("three"), Pace.DEFAULT)) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(VICTIM, directory, Convergence.DIRECTORY.resolve("three"), TimingProfile.DEFAULT)) {
             measure(cluster, "`kill -9`", () -> cluster.kill(List.of(VICTIM)), cluster::startAll);
             measure(cluster, "`SIGSTOP`", () -> cluster.node(VICTIM).freeze(), cluster::thawAll);
             measure(cluster, "cable pulled", () -> cluster.network().unplug(VICTIM), cluster.network()::restore);
@@ -39,11 +40,11 @@ class DetectionTimes {
         Files.writeString(Convergence.DIRECTORY.resolve("detection.md"), table);
     }
 
-    private void measure(Cluster cluster, String name, Runnable fault, Runnable repair) {
+    private void measure(ProcessCluster cluster, String name, Runnable fault, Runnable repair) {
         List<List<Long>> times = List.of(new ArrayList<>(), new ArrayList<>());
         for (int round = 0; round < ROUNDS; round++) {
             cluster.startAll();
-            cluster.awaitNone(Overlay::gaps);
+            cluster.awaitNone(OverlaySnapshot::gaps);
             long begin = System.currentTimeMillis();
             fault.run();
             for (int witness : WITNESSES) {
@@ -58,11 +59,11 @@ class DetectionTimes {
     }
 
     private static long awaitDown(NodeProcess witness, long begin) {
-        NodeId victim = Cluster.name(VICTIM);
+        NodeId victim = ProcessCluster.name(VICTIM);
         return await().atMost(NOTICED)
                 .until(
                         () -> witness.events().stream()
-                                .filter(event -> event.epochMillis() >= begin && event.tellsFailureOf(victim))
+                                .filter(event -> event.epochMillis() >= begin && event.reportsFailureOf(victim))
                                 .findFirst(),
                         Optional::isPresent)
                 .orElseThrow()

@@ -60,18 +60,18 @@ class DiskFaults {
         Namespaces.assumePermitted();
         Path logs = Convergence.DIRECTORY.resolve("disk-" + fault.name().toLowerCase(Locale.ROOT));
         try (LoopDisk disk = new LoopDisk(directory.resolve("disk"), directory.resolve("n1"));
-                Cluster cluster = new Cluster(ALL.size(), directory, logs, Pace.TEST)) {
+                ProcessCluster cluster = new ProcessCluster(ALL.size(), directory, logs, TimingProfile.TEST)) {
             cluster.startAll();
             cluster.awaitSound();
             List<NodeProcess> nodes = cluster.running();
-            nodes.forEach(node -> node.ask("write " + node.name().name() + " 4", "writing"));
-            Cluster.pass(LASTING);
+            nodes.forEach(node -> node.request("write " + node.name().name() + " 4", "writing"));
+            ProcessCluster.pass(LASTING);
             long begin = System.currentTimeMillis();
             fault.begin(disk);
-            Cluster.pass(LASTING);
+            ProcessCluster.pass(LASTING);
             long end = System.currentTimeMillis();
             fault.end(disk);
-            Cluster.pass(LASTING);
+            ProcessCluster.pass(LASTING);
             String row = "| " + fault + " | " + told(nodes.get(0), begin, end) + " | " + told(nodes.get(1), begin, end)
                     + " | " + (fault.passes() ? told(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
 
@@ -88,7 +88,7 @@ class DiskFaults {
     }
 
     /** The first node cannot start without its disk. It is paused, so that the others have only what is on theirs. */
-    private static void killAndStart(Cluster cluster, boolean all) {
+    private static void killAndStart(ProcessCluster cluster, boolean all) {
         if (!all) {
             cluster.node(1).freeze();
         }
@@ -98,7 +98,7 @@ class DiskFaults {
 
     /** How many writes were stored in that time, how many failed and why, and when the first of each was told. */
     private static String told(NodeProcess node, long begin, long end) {
-        Map<String, List<NodeEvent>> told = node.events().stream()
+        Map<String, List<ProcessEvent>> told = node.events().stream()
                 .filter(event -> event.epochMillis() >= begin && event.epochMillis() < end)
                 .filter(event -> event.type().equals("stored") || event.type().equals("failed"))
                 .collect(Collectors.groupingBy(

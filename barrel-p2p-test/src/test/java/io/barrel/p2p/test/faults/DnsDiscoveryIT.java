@@ -39,7 +39,7 @@ class DnsDiscoveryIT {
     private static final String NOWHERE = "10.77.1.99";
 
     private static final List<Explained> EXPECTED = List.of(
-            Cluster.STARVED_HANDSHAKE,
+            ProcessCluster.STARVED_HANDSHAKE,
             new Explained("look-up of (DNS names|contacts)", "the name does not exist, or the server is down"),
             new Explained("JoinReport .* has found no node to join", "nobody is known while the name does not exist"),
             new Explained("Looking for contacts failed|the look-up took longer", "the server does not answer"),
@@ -47,19 +47,24 @@ class DnsDiscoveryIT {
                     "broadcast in the name of n\\d@faults .FORGED",
                     "what a node sent before it was killed comes back to it, and it does not know that it was its own"));
 
-    private Network network;
+    private NamespaceNetwork network;
     private DnsServer dns;
-    private Cluster cluster;
+    private ProcessCluster cluster;
 
     @BeforeEach
     void start(@TempDir Path directory, TestInfo test) throws IOException {
         Namespaces.assumePermitted();
         DnsServer.assumeInstalled();
-        network = new Network(SERVER);
+        network = new NamespaceNetwork(SERVER);
         Path logs = Convergence.DIRECTORY.resolve(
                 "dns-" + test.getTestMethod().orElseThrow().getName());
-        cluster = new Cluster(
-                NODES, network, directory, logs, Pace.TEST, List.of("dns:" + DnsServer.NAME + ":" + NodeProcess.PORT));
+        cluster = new ProcessCluster(
+                NODES,
+                network,
+                directory,
+                logs,
+                TimingProfile.TEST,
+                List.of("dns:" + DnsServer.NAME + ":" + NodeProcess.PORT));
         Files.deleteIfExists(logs.resolve("dns.log"));
         dns = new DnsServer(network.host(SERVER), logs.toAbsolutePath());
         for (int number = 1; number <= SPARE; number++) {
@@ -81,7 +86,7 @@ class DnsDiscoveryIT {
     void nodesThatStartBeforeTheirNameExistsMeetOnceItDoes() throws IOException {
         cluster.startAll();
         await().atMost(PATIENCE)
-                .until(() -> network.hosts().subList(0, NODES).stream().allMatch(dns::wasAskedBy));
+                .until(() -> network.hosts().subList(0, NODES).stream().allMatch(dns::wasQueriedBy));
         assertThat(cluster.running())
                 .allSatisfy(node -> assertThat(node.neighbours().active()).isEmpty());
 
@@ -122,7 +127,7 @@ class DnsDiscoveryIT {
         cluster.kill(List.of(MOVED));
         dns.publish(addresses(NodeMoves::toSpare).toList());
         cluster.startAll(NodeMoves::toSpare);
-        cluster.awaitNone(overlay -> overlay.without(Cluster.name(MOVED)).gaps());
+        cluster.awaitNone(overlay -> overlay.without(ProcessCluster.name(MOVED)).gaps());
         assertThat(cluster.node(MOVED).neighbours().active()).isEmpty();
 
         network.restore();
@@ -132,14 +137,14 @@ class DnsDiscoveryIT {
     private void startTogether() throws IOException {
         dns.publish(addresses(number -> number).toList());
         cluster.startAll();
-        cluster.awaitNone(Overlay::gaps);
+        cluster.awaitNone(OverlaySnapshot::gaps);
         cluster.awaitRosters();
     }
 
     private void endSound(String scenario) {
-        Convergence.add(scenario, NODES, "overlay complete", cluster.awaitNone(Overlay::gaps));
+        Convergence.add(scenario, NODES, "overlay complete", cluster.awaitNone(OverlaySnapshot::gaps));
         Convergence.add(scenario, NODES, "every roster right", cluster.awaitRosters());
-        cluster.everyoneHearsEveryoneOnce();
+        cluster.assertAllToAllBroadcast();
         cluster.assertLogsExplained(EXPECTED);
     }
 

@@ -25,15 +25,15 @@ final class DnsServer implements AutoCloseable {
     private static final String DOMAIN = "default.svc.cluster.local";
     private static final String RESOLVER = "nameserver %s%nsearch " + DOMAIN + " svc.cluster.local cluster.local%n"
             + "options ndots:5 timeout:1 attempts:3%n";
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final Network.Host host;
+    private final NamespaceNetwork.Host host;
     private final Path records;
     private final Path log;
     private Process process;
 
     /** Starts one; the files it reads and writes are in the directory. */
-    DnsServer(Network.Host host, Path directory) throws IOException {
+    DnsServer(NamespaceNetwork.Host host, Path directory) throws IOException {
         this.host = host;
         this.records = Files.writeString(directory.resolve("records"), "");
         this.log = directory.resolve("dns.log");
@@ -43,14 +43,14 @@ final class DnsServer implements AutoCloseable {
     /** Skips the test where there is no dnsmasq. */
     static void assumeInstalled() {
         try {
-            Command.run("", List.of("dnsmasq", "--version"));
+            SystemCommand.run("", List.of("dnsmasq", "--version"));
         } catch (IOException e) {
             Assumptions.abort("dnsmasq is needed: " + e.getMessage());
         }
     }
 
     /** Makes a host ask this server, and no other. */
-    void serve(Network.Host asking) throws IOException {
+    void serve(NamespaceNetwork.Host asking) throws IOException {
         asking.etc("resolv.conf", RESOLVER.formatted(host.address()));
         asking.etc("hosts", "127.0.0.1 localhost\n");
     }
@@ -61,13 +61,13 @@ final class DnsServer implements AutoCloseable {
                 .map(address -> address + " " + NAME + "." + DOMAIN + "\n")
                 .collect(Collectors.joining());
         Files.writeString(records, lines);
-        Command.signal("HUP", process.pid());
+        SystemCommand.signal("HUP", process.pid());
     }
 
     /** Ends the server: its port answers nobody. */
     void stop() {
         process.destroy();
-        await().atMost(PATIENCE).until(() -> !process.isAlive());
+        await().atMost(TIMEOUT).until(() -> !process.isAlive());
     }
 
     /** Starts it again with what was published last. */
@@ -76,7 +76,7 @@ final class DnsServer implements AutoCloseable {
     }
 
     /** Whether a host asked the server for the name since it first started. */
-    boolean wasAskedBy(Network.Host asking) {
+    boolean wasQueriedBy(NamespaceNetwork.Host asking) {
         try {
             return Files.exists(log)
                     && Files.readString(log).contains("query[A] " + NAME + "." + DOMAIN + " from " + asking.address());
@@ -103,7 +103,7 @@ final class DnsServer implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        await().atMost(PATIENCE).until(() -> isUp(launched));
+        await().atMost(TIMEOUT).until(() -> isUp(launched));
         return launched;
     }
 
@@ -113,7 +113,7 @@ final class DnsServer implements AutoCloseable {
         }
         List<String> command = new ArrayList<>(host.exec());
         command.addAll(List.of("ss", "-Hlnu", "sport = :53"));
-        return !Command.run("", command).output().isEmpty();
+        return !SystemCommand.run("", command).output().isEmpty();
     }
 
     @Override

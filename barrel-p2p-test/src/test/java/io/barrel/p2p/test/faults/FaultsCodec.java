@@ -2,8 +2,8 @@ package io.barrel.p2p.test.faults;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.QuicRuntime;
-import io.barrel.p2p.transport.quic.QuicTransportProvider;
+import io.barrel.p2p.internal.io.quic.QuicTransportProvider;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
 import java.util.Locale;
 
 /** The QUIC codec of the nodes in the fault tests: {@code -Dfaults.codec=incubator}, {@code netty}, or by default {@code mixed}. */

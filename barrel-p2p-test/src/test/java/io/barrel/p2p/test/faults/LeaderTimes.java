@@ -28,7 +28,8 @@ class LeaderTimes {
         Namespaces.assumePermitted();
         List<Long> afterKill = new ArrayList<>();
         List<Long> afterStop = new ArrayList<>();
-        try (Cluster cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("seven"), Pace.DEFAULT)) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("seven"), TimingProfile.DEFAULT)) {
             cluster.startAll();
             cluster.awaitSound();
             Leaders leaders = new Leaders(cluster);
@@ -50,7 +51,7 @@ class LeaderTimes {
                     cluster.startAll();
                     leaders.campaign(former);
                 } else {
-                    Cluster.pass(STOPPED);
+                    ProcessCluster.pass(STOPPED);
                     cluster.thawAll();
                     leaders.assertKnewItsPause(former);
                 }

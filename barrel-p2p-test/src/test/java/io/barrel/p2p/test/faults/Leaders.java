@@ -10,11 +10,11 @@ import java.util.function.LongPredicate;
 /** The election of a cluster of processes in which all nodes take part. Used by one thread. */
 final class Leaders {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    private final Cluster cluster;
+    private final ProcessCluster cluster;
 
-    Leaders(Cluster cluster) {
+    Leaders(ProcessCluster cluster) {
         this.cluster = cluster;
     }
 
@@ -22,13 +22,13 @@ final class Leaders {
     record Grant(int number, long epochMillis, long term) {}
 
     void campaign(int number) {
-        cluster.node(number).ask("campaign", "campaigning");
+        cluster.node(number).request("campaign", "campaigning");
     }
 
     /** The first grant since a moment whose term will do. */
     Grant awaitGrant(long since, LongPredicate term) {
         return await().pollInterval(Duration.ofMillis(50))
-                .atMost(PATIENCE)
+                .atMost(TIMEOUT)
                 .until(
                         () -> cluster.running().stream()
                                 .flatMap(node -> node.events().stream())
@@ -41,15 +41,15 @@ final class Leaders {
                         grant -> grant != null);
     }
 
-    private static int number(NodeEvent event) {
+    private static int number(ProcessEvent event) {
         return Integer.parseInt(event.peer().name().substring(1));
     }
 
     /** After a stop: the process noticed it, and did not take itself for the leader when it went on. */
     void assertKnewItsPause(int number) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(TIMEOUT).untilAsserted(() -> {
             List<String> counts =
-                    List.of(cluster.node(number).ask("wakes", "wakes ").split(" ", -1));
+                    List.of(cluster.node(number).request("wakes", "wakes ").split(" ", -1));
             assertThat(Integer.parseInt(counts.get(0))).as("pauses").isPositive();
             assertThat(counts.get(1)).as("took itself for the leader").isEqualTo("0");
         });

@@ -22,9 +22,9 @@ final class LoopDisk implements AutoCloseable {
         this.image = image;
         this.directory = directory;
         size(BYTES);
-        Command.succeed("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+        SystemCommand.succeed("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
         Files.createDirectories(directory);
-        Command.succeed("mount", "-o", "loop,errors=remount-ro", image.toString(), directory.toString());
+        SystemCommand.succeed("mount", "-o", "loop,errors=remount-ro", image.toString(), directory.toString());
         this.device = Files.getFileStore(directory).name();
         if (!device.startsWith("/dev/loop")) {
             throw new IllegalStateException(directory + " is on " + device);
@@ -64,12 +64,12 @@ final class LoopDisk implements AutoCloseable {
     /** Lets no write end until {@link #thaw}. */
     void freeze() {
         requireMounted();
-        Command.succeed("fsfreeze", "-f", directory.toString());
+        SystemCommand.succeed("fsfreeze", "-f", directory.toString());
         frozen = true;
     }
 
     void thaw() {
-        Command.succeed("fsfreeze", "-u", directory.toString());
+        SystemCommand.succeed("fsfreeze", "-u", directory.toString());
         frozen = false;
     }
 
@@ -92,7 +92,7 @@ final class LoopDisk implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Command.succeed("losetup", "-c", device);
+        SystemCommand.succeed("losetup", "-c", device);
     }
 
     /** Another file system must not suffer if this one is gone. */
@@ -112,6 +112,6 @@ final class LoopDisk implements AutoCloseable {
         if (frozen) {
             thaw();
         }
-        Command.succeed("umount", directory.toString());
+        SystemCommand.succeed("umount", directory.toString());
     }
 }

@@ -22,14 +22,14 @@ class MassFailureIT {
     private static final List<Integer> REST = List.of(2, 4, 6, 8, 10, 12);
     private static final Duration SETTLED = Duration.ofSeconds(2);
 
-    private Cluster cluster;
+    private ProcessCluster cluster;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("twelve"), Pace.TEST);
+        cluster = new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("twelve"), TimingProfile.TEST);
         restartAll("start of all at once");
-        cluster.assertLogsExplained(Cluster.STARVED_START);
+        cluster.assertLogsExplained(ProcessCluster.STARVED_START);
     }
 
     @AfterEach
@@ -43,9 +43,12 @@ class MassFailureIT {
     void survivorsFindEachOtherAndSoDoAllAfterARestart() {
         cluster.kill(HALF);
         Convergence.add(
-                "half killed at once", NODES, "overlay of the survivors sound", cluster.awaitNone(Overlay::faults));
+                "half killed at once",
+                NODES,
+                "overlay of the survivors sound",
+                cluster.awaitNone(OverlaySnapshot::faults));
         Convergence.add("half killed at once", NODES, "every roster right", cluster.awaitRosters());
-        cluster.everyoneHearsEveryoneOnce();
+        cluster.assertAllToAllBroadcast();
         cluster.noFaultLasts(SETTLED);
         cluster.assertLogsExplained(List.of(handshakeWithOneOf(HALF)));
 
@@ -53,9 +56,9 @@ class MassFailureIT {
         cluster.markLogs();
         restartAll("restart of all at once, after all were killed");
         cluster.awaitRosters();
-        cluster.everyoneHearsEveryoneOnce();
+        cluster.assertAllToAllBroadcast();
         cluster.noFaultLasts(SETTLED);
-        cluster.assertLogsExplained(Cluster.STARVED_START);
+        cluster.assertLogsExplained(ProcessCluster.STARVED_START);
     }
 
     /** After the overlay is sound, nodes still make links to keep spares; kills hit such handshakes too. */
@@ -71,7 +74,7 @@ class MassFailureIT {
     private void restartAll(String scenario) {
         long begin = System.nanoTime();
         cluster.startAll();
-        cluster.awaitNone(Overlay::faults);
+        cluster.awaitNone(OverlaySnapshot::faults);
         Convergence.add(
                 scenario,
                 NODES,

@@ -37,7 +37,7 @@ final class Namespaces {
         }
         String probe = newPrefix() + "probe";
         try {
-            Command.Result added = Command.run("", List.of("ip", "netns", "add", probe));
+            SystemCommand.Result added = SystemCommand.run("", List.of("ip", "netns", "add", probe));
             if (added.code() != 0) {
                 return Optional.of("`ip netns add` is refused (root is needed): " + added.output());
             }
@@ -81,7 +81,7 @@ final class Namespaces {
 
     private static List<String> all() {
         // A line is a name, sometimes followed by "(id: 3)".
-        return Command.ip("netns", "list")
+        return SystemCommand.ip("netns", "list")
                 .lines()
                 .map(line -> line.split(" ", 2)[0])
                 .toList();
@@ -89,12 +89,12 @@ final class Namespaces {
 
     private static void remove(String name) {
         // A process would keep the namespace alive without its name.
-        Command.ip("netns", "pids", name)
+        SystemCommand.ip("netns", "pids", name)
                 .lines()
                 .map(Long::valueOf)
                 .flatMap(pid -> ProcessHandle.of(pid).stream())
                 .forEach(ProcessHandle::destroyForcibly);
-        Command.ip("netns", "delete", name);
+        SystemCommand.ip("netns", "delete", name);
         removeEtc(etc(name));
     }
 

@@ -32,7 +32,7 @@ final class NodeJobCommands {
     }
 
     /** The answer to a line; empty if it is not one of those above. */
-    Optional<String> answer(String line) {
+    Optional<String> execute(String line) {
         if (!line.equals("work")) {
             return Optional.empty();
         }

@@ -50,8 +50,13 @@ final class NodeJvm {
         Path archive = untilExit(directory.resolve("classes.jsa"));
         List<String> training = new ArrayList<>(java("-XX:ArchiveClassesAtExit=" + archive, classPath));
         training.addAll(List.of(
-                "training@faults", "127.0.0.1", "0", directory.resolve("data").toString(), Pace.TEST.name(), ""));
-        Command.succeed(training.toArray(String[]::new));
+                "training@faults",
+                "127.0.0.1",
+                "0",
+                directory.resolve("data").toString(),
+                TimingProfile.TEST.name(),
+                ""));
+        SystemCommand.succeed(training.toArray(String[]::new));
         return java("-XX:SharedArchiveFile=" + archive, classPath);
     }
 
@@ -64,7 +69,7 @@ final class NodeJvm {
                 packed.add(entries[i]);
             } else if (new File(entries[i]).isDirectory()) {
                 String jar = untilExit(directory.resolve(i + ".jar")).toString();
-                Command.succeed(TOOLS.resolve("jar").toString(), "cf0", jar, "-C", entries[i], ".");
+                SystemCommand.succeed(TOOLS.resolve("jar").toString(), "cf0", jar, "-C", entries[i], ".");
                 packed.add(jar);
             }
         }

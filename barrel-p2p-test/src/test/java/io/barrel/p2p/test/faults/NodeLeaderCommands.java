@@ -37,7 +37,7 @@ final class NodeLeaderCommands {
     }
 
     /** The answer to a line; empty if it is not one of those above. */
-    Optional<String> answer(String line) {
+    Optional<String> execute(String line) {
         return Optional.ofNullable(
                 switch (line) {
                     case "campaign" -> campaign();
@@ -57,12 +57,12 @@ final class NodeLeaderCommands {
     private void changed(@Nullable Leadership now) {
         if (now != null) {
             leadership = now;
-            say("leads", Long.toString(now.fence().term()));
-            now.lost().thenAccept(reason -> say("yields", reason.word()));
+            printEvent("leads", Long.toString(now.fence().term()));
+            now.lost().thenAccept(reason -> printEvent("yields", reason.word()));
         }
     }
 
-    private void say(String what, String detail) {
+    private void printEvent(String what, String detail) {
         System.out.println("event " + System.currentTimeMillis() + " " + what + " " + self + " " + detail);
     }
 

@@ -64,7 +64,7 @@ final class NodeMain {
 
     /** Arguments: name, address or {@value #ADDRESS_OF_THE_HOST}, port, data directory, pace, contacts separated by commas. */
     public static void main(String[] arguments) throws IOException {
-        Pace pace = Pace.valueOf(arguments[4]);
+        TimingProfile pace = TimingProfile.valueOf(arguments[4]);
         BarrelP2pConfig config = BarrelP2pConfig.builder()
                 .nodeName(NodeId.of(arguments[0]))
                 .clusterName("faults")
@@ -80,11 +80,11 @@ final class NodeMain {
                         .build())
                 .build();
         try (BarrelP2p node = FaultsCodec.configured().create(config)) {
-            Hearing one = new Hearing();
-            Hearing other = new Hearing();
+            DeliveryCounter one = new DeliveryCounter();
+            DeliveryCounter other = new DeliveryCounter();
             MeterRegistry meters = new SimpleMeterRegistry();
             node.metrics().bindTo(meters);
-            node.subscribe(NodeMain::tell);
+            node.subscribe(NodeMain::printEvent);
             node.gossip().subscribe(TOPIC, one);
             node.gossip().subscribe(TOPIC, other);
             NodeServiceCommands services = new NodeServiceCommands(node, NodeId.of(arguments[0]));
@@ -93,14 +93,14 @@ final class NodeMain {
             NodeMapCommands maps = new NodeMapCommands(node, NodeId.of(arguments[0]));
             NodeStreamCommands streams = new NodeStreamCommands(node);
             node.start();
-            say("started");
+            printLine("started");
             serve(node, List.of(one, other), services, leaders, jobs, maps, streams, meters);
         }
     }
 
     private static void serve(
             BarrelP2p node,
-            List<Hearing> subscribers,
+            List<DeliveryCounter> subscribers,
             NodeServiceCommands services,
             NodeLeaderCommands leaders,
             NodeJobCommands jobs,
@@ -111,35 +111,35 @@ final class NodeMain {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             if (line.equals("views")) {
-                say("views " + views(node.membership().views()));
+                printLine("views " + views(node.membership().views()));
             } else if (line.equals("members")) {
-                say("members " + members(node.roster()));
+                printLine("members " + members(node.roster()));
             } else if (line.equals("addresses")) {
-                say("addresses " + addresses(node.roster()));
+                printLine("addresses " + addresses(node.roster()));
             } else if (line.startsWith("publish ")) {
                 publish(node, line.substring("publish ".length()));
             } else if (line.startsWith("hear ")) {
                 String text = line.substring("hear ".length());
-                say("heard "
+                printLine("heard "
                         + subscribers.stream()
                                 .map(subscriber -> Integer.toString(subscriber.times(text)))
                                 .collect(Collectors.joining(",")));
             } else if (line.equals("counts")) {
-                say("counts "
+                printLine("counts "
                         + Stream.of("gossip", "ihave", "graft", "prune")
                                 .map(kind -> meters.get("barrel.p2p.plumtree." + kind + ".sent")
                                         .functionCounter())
                                 .map(counter -> Long.toString(Math.round(counter.count())))
                                 .collect(Collectors.joining(",")));
             } else if (line.startsWith("time ")) {
-                say("time " + subscribers.get(0).firstTime(line.substring("time ".length())));
+                printLine("time " + subscribers.get(0).firstTime(line.substring("time ".length())));
             } else {
                 String answered = line;
-                say(services.answer(line)
-                        .or(() -> leaders.answer(answered))
-                        .or(() -> jobs.answer(answered))
-                        .or(() -> maps.answer(answered))
-                        .or(() -> streams.answer(answered))
+                printLine(services.execute(line)
+                        .or(() -> leaders.execute(answered))
+                        .or(() -> jobs.execute(answered))
+                        .or(() -> maps.execute(answered))
+                        .or(() -> streams.execute(answered))
                         .orElseThrow(() -> new IllegalArgumentException("not a command: " + answered)));
             }
         }
@@ -166,23 +166,25 @@ final class NodeMain {
         long now = System.nanoTime();
         node.gossip()
                 .publish(TOPIC, text.getBytes(StandardCharsets.UTF_8))
-                .whenComplete((done, failure) -> say(failure == null ? "published " + now : "failed: " + failure));
+                .whenComplete(
+                        (done, failure) -> printLine(failure == null ? "published " + now : "failed: " + failure));
     }
 
-    private static void tell(P2pEvent event) {
+    private static void printEvent(P2pEvent event) {
         long now = System.currentTimeMillis();
         if (event instanceof PeerUp up) {
-            say("event " + now + " up " + up.node());
+            printLine("event " + now + " up " + up.node());
         } else if (event instanceof PeerDown down) {
-            say("event " + now + " down " + down.node() + " " + down.reason().word());
+            printLine("event " + now + " down " + down.node() + " "
+                    + down.reason().word());
         } else if (event instanceof MemberSuspected suspected) {
-            say("event " + now + " suspected " + suspected.node() + " " + suspected.accuser());
+            printLine("event " + now + " suspected " + suspected.node() + " " + suspected.accuser());
         } else if (event instanceof MemberDown dead) {
-            say("event " + now + " " + (dead.left() ? "left " : "dead ") + dead.node());
+            printLine("event " + now + " " + (dead.left() ? "left " : "dead ") + dead.node());
         } else if (event instanceof MemberUp alive) {
-            say("event " + now + " alive " + alive.node());
+            printLine("event " + now + " alive " + alive.node());
         } else {
-            NodeServiceCommands.line(event).ifPresent(line -> say("event " + now + " " + line));
+            NodeServiceCommands.line(event).ifPresent(line -> printLine("event " + now + " " + line));
         }
     }
 
@@ -192,7 +194,7 @@ final class NodeMain {
     }
 
     /** Counts what one subscriber hears. */
-    private static final class Hearing implements GossipListener {
+    private static final class DeliveryCounter implements GossipListener {
 
         private final Map<String, Integer> heard = new ConcurrentHashMap<>();
         private final Map<String, Long> times = new ConcurrentHashMap<>();
@@ -214,7 +216,7 @@ final class NodeMain {
         }
     }
 
-    private static void say(String line) {
+    private static void printLine(String line) {
         System.out.println(line);
     }
 }

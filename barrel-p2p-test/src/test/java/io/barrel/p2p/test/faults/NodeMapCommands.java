@@ -34,7 +34,7 @@ final class NodeMapCommands {
     }
 
     /** The answer to a line; empty if it is not one of those above. */
-    Optional<String> answer(String line) {
+    Optional<String> execute(String line) {
         if (line.startsWith(WRITE)) {
             String[] words = line.split(" ", -1);
             for (int i = 0; i < Integer.parseInt(words[2]); i++) {
@@ -56,7 +56,7 @@ final class NodeMapCommands {
             while (!isStored(key)) {
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
-            say("stored", key);
+            printEvent("stored", key);
         }
     }
 
@@ -65,7 +65,7 @@ final class NodeMapCommands {
             map.put(key, "value").toCompletableFuture().join();
             return true;
         } catch (CompletionException e) {
-            say(
+            printEvent(
                     "failed",
                     e.getCause() instanceof StoreException of ? of.reason().word() : "otherwise");
             return false;
@@ -83,7 +83,7 @@ final class NodeMapCommands {
         return missing;
     }
 
-    private void say(String what, String detail) {
+    private void printEvent(String what, String detail) {
         System.out.println("event " + System.currentTimeMillis() + " " + what + " " + self + " " + detail);
     }
 }

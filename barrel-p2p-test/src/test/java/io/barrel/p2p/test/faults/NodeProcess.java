@@ -33,7 +33,7 @@ final class NodeProcess implements AutoCloseable {
     private final Process process;
     private final NodeLog log;
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>(MAX_ANSWERS);
-    private final Deque<NodeEvent> events = new ArrayDeque<>();
+    private final Deque<ProcessEvent> events = new ArrayDeque<>();
     private boolean frozen;
 
     private NodeProcess(NodeId name, Process process, NodeLog log) {
@@ -49,7 +49,12 @@ final class NodeProcess implements AutoCloseable {
      * @param contacts as a configuration takes them
      */
     static NodeProcess start(
-            NodeId name, Network.Host host, Path directory, NodeLog log, Pace pace, List<String> contacts) {
+            NodeId name,
+            NamespaceNetwork.Host host,
+            Path directory,
+            NodeLog log,
+            TimingProfile pace,
+            List<String> contacts) {
         List<String> command = new ArrayList<>(host.exec());
         command.addAll(NodeJvm.command());
         command.addAll(List.of(
@@ -91,9 +96,9 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /** Both views now. Not to be asked of a frozen node. */
-    Neighbours neighbours() {
-        say("views");
-        return Neighbours.parse(expect("views "));
+    ViewSnapshot neighbours() {
+        sendLine("views");
+        return ViewSnapshot.parse(expect("views "));
     }
 
     /** The members as it knows them: each name and its status; none while it joins. Not to be asked of a frozen node. */
@@ -107,7 +112,7 @@ final class NodeProcess implements AutoCloseable {
     }
 
     private Map<NodeId, String> byName(String question) {
-        say(question);
+        sendLine(question);
         Map<NodeId, String> answers = new TreeMap<>();
         String answer = expect(question + " ");
         for (String member : answer.isEmpty() ? new String[0] : answer.split(",", -1)) {
@@ -119,27 +124,27 @@ final class NodeProcess implements AutoCloseable {
 
     /** Broadcasts a text; when, on the machine's monotonic clock, in nanoseconds. */
     long publish(String text) {
-        say("publish " + text);
+        sendLine("publish " + text);
         return Long.parseLong(expect("published "));
     }
 
     /** When its first subscriber got a text, on the same clock; 0 if it has not. */
-    long heardAt(String text) {
-        say("time " + text);
+    long deliveredAt(String text) {
+        sendLine("time " + text);
         return Long.parseLong(expect("time "));
     }
 
     /** Broadcasts in full, announcements, grafts and prunes it sent since it started. */
     List<Long> gossipSent() {
-        say("counts");
+        sendLine("counts");
         return Arrays.stream(expect("counts ").split(",", -1))
                 .map(Long::valueOf)
                 .toList();
     }
 
     /** How often each of the node's two subscribers got a text. */
-    List<Integer> heard(String text) {
-        say("hear " + text);
+    List<Integer> deliveries(String text) {
+        sendLine("hear " + text);
         return Arrays.stream(expect("heard ").split(",", -1))
                 .map(Integer::valueOf)
                 .toList();
@@ -151,13 +156,13 @@ final class NodeProcess implements AutoCloseable {
     }
 
     /** Says a line; the rest of the answer, which must begin so. Not to a frozen node. */
-    String ask(String line, String begin) {
-        say(line);
+    String request(String line, String begin) {
+        sendLine(line);
         return expect(begin);
     }
 
     /** The events so far, oldest first; the newest {@value MAX_EVENTS}. */
-    List<NodeEvent> events() {
+    List<ProcessEvent> events() {
         synchronized (events) {
             return List.copyOf(events);
         }
@@ -171,13 +176,13 @@ final class NodeProcess implements AutoCloseable {
 
     /** What {@code kill -STOP} does: the process is paused and does not know it. */
     void freeze() {
-        Command.signal("STOP", process.pid());
+        SystemCommand.signal("STOP", process.pid());
         frozen = true;
     }
 
     /** What {@code kill -CONT} does. */
     void thaw() {
-        Command.signal("CONT", process.pid());
+        SystemCommand.signal("CONT", process.pid());
         frozen = false;
     }
 
@@ -197,7 +202,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    private void say(String line) {
+    private void sendLine(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
@@ -232,7 +237,7 @@ final class NodeProcess implements AutoCloseable {
         try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 if (line.startsWith("event ")) {
-                    remember(NodeEvent.parse(line.substring("event ".length())));
+                    remember(ProcessEvent.parse(line.substring("event ".length())));
                 } else {
                     answers.add(line); // throws if nobody takes them
                 }
@@ -242,7 +247,7 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    private void remember(NodeEvent event) {
+    private void remember(ProcessEvent event) {
         synchronized (events) {
             if (events.size() == MAX_EVENTS) {
                 events.removeFirst();

@@ -70,10 +70,10 @@ final class NodeServiceCommands {
             stuck.await();
             return CompletableFuture.completedFuture(message.payload());
         });
-        node.subscribe(this::hear);
+        node.subscribe(this::onEvent);
     }
 
-    private void hear(P2pEvent event) {
+    private void onEvent(P2pEvent event) {
         if (event instanceof ServiceRegistered registered) {
             seen.putIfAbsent(registered.service(), System.nanoTime());
         }
@@ -92,7 +92,7 @@ final class NodeServiceCommands {
     }
 
     /** The answer to a line; empty if it is not one of those above. */
-    Optional<String> answer(String line) {
+    Optional<String> execute(String line) {
         String[] words = line.split(" ", -1);
         return Optional.ofNullable(
                 switch (words[0]) {

@@ -16,49 +16,49 @@ record NodeServices(NodeProcess node) {
 
     /** Registers so many services, named {@code prefix-0} and so on; when, on the machine's monotonic clock. */
     long register(String prefix, int count) {
-        return Long.parseLong(node.ask("register " + prefix + " " + count, "registered "));
+        return Long.parseLong(node.request("register " + prefix + " " + count, "registered "));
     }
 
     /** Withdraws the first so many services of that prefix. */
     void withdraw(String prefix, int count) {
-        node.ask("withdraw " + prefix + " " + count, "withdrawn");
+        node.request("withdraw " + prefix + " " + count, "withdrawn");
     }
 
     /** All services it sees, and of whom, as {@link NodeServiceCommands#summary} tells them. */
     String registry() {
-        return node.ask("registry", "registry ");
+        return node.request("registry", "registry ");
     }
 
     /** When it was told of the registration of a service, on the same clock; 0 if it was not. */
     long seenAt(String service) {
-        return Long.parseLong(node.ask("seen " + service, "seen "));
+        return Long.parseLong(node.request("seen " + service, "seen "));
     }
 
     /** What it sees of a member and its services of that prefix. */
     Offered offeredBy(NodeId member, String prefix) {
         String[] words =
-                node.ask("offered " + member + " " + prefix, "offered ").split(" ", -1);
+                node.request("offered " + member + " " + prefix, "offered ").split(" ", -1);
         return new Offered(Integer.parseInt(words[0]), words[1]);
     }
 
     /** Calls a service; who handled the call, or {@code !} and the failure. */
     String call(String service, Duration timeout) {
-        return node.ask("call " + service + " " + timeout.toMillis(), "replied ");
+        return node.request("call " + service + " " + timeout.toMillis(), "replied ");
     }
 
     /** Sends a request to an address; the reply, or {@code !} and the failure. */
     String request(NodeId to, String address, Duration timeout) {
-        return node.ask("request " + to + " " + address + " " + timeout.toMillis(), "replied ");
+        return node.request("request " + to + " " + address + " " + timeout.toMillis(), "replied ");
     }
 
     /** Sends more requests to an address than may wait; how the first that failed did. */
     String flood(NodeId to, String address) {
-        return node.ask("flood " + to + " " + address, "flooded ");
+        return node.request("flood " + to + " " + address, "flooded ");
     }
 
     /** Lets the handlers of the address {@code stuck} go on. */
     void release() {
-        node.ask("release", "released");
+        node.request("release", "released");
     }
 
     /** Links that carry an edge of the active view. */
@@ -77,11 +77,11 @@ record NodeServices(NodeProcess node) {
     }
 
     private int links(int word) {
-        return Integer.parseInt(node.ask("links", "links ").split(" ", -1)[word]);
+        return Integer.parseInt(node.request("links", "links ").split(" ", -1)[word]);
     }
 
     /** Messages and requests of it that are not completed. */
     int pending() {
-        return Integer.parseInt(node.ask("pending", "pending "));
+        return Integer.parseInt(node.request("pending", "pending "));
     }
 }

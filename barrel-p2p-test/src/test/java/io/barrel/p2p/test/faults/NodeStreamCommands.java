@@ -41,7 +41,7 @@ final class NodeStreamCommands {
     }
 
     /** The answer to a line; empty if it is not one of those above. */
-    Optional<String> answer(String line) {
+    Optional<String> execute(String line) {
         if (line.startsWith("stream ")) {
             NodeId to = NodeId.of(line.substring("stream ".length()));
             written = CompletableFuture.supplyAsync(() -> write(to));

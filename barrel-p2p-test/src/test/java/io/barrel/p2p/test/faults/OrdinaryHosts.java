@@ -3,7 +3,7 @@ package io.barrel.p2p.test.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.test.faults.Network.Host;
+import io.barrel.p2p.test.faults.NamespaceNetwork.Host;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three nodes come together in every {@link Situation}, each a process on a host of its own. How long that took, and how many lines each
+ * Three nodes come together in every {@link HostSetup}, each a process on a host of its own. How long that took, and how many lines each
  * logged, is kept in {@code target/faults/hosts.md}. {@link OrdinaryHostsIT} runs some of it in every build.
  */
 class OrdinaryHosts {
@@ -43,12 +43,12 @@ class OrdinaryHosts {
     @TempDir
     private Path data;
 
-    private Site site;
+    private NetworkTopology site;
 
     @BeforeEach
     void begin() {
         Namespaces.assumePermitted();
-        site = new Site();
+        site = new NetworkTopology();
     }
 
     @AfterEach
@@ -61,7 +61,7 @@ class OrdinaryHosts {
 
     @ParameterizedTest
     @EnumSource
-    void nodesComeTogether(Situation situation) throws IOException {
+    void nodesComeTogether(HostSetup situation) throws IOException {
         List<Host> hosts = IntStream.rangeClosed(1, NODES).mapToObj(site::host).toList();
         situation.lay(site, hosts);
         Path logs = Files.createDirectories(
@@ -70,15 +70,15 @@ class OrdinaryHosts {
             Path log = logs.resolve("n" + host.number() + ".log");
             Files.deleteIfExists(log);
             nodes.add(NodeProcess.start(
-                    Cluster.name(host.number()),
+                    ProcessCluster.name(host.number()),
                     host,
                     data.resolve("n" + host.number()),
                     new NodeLog(log),
-                    Pace.DEFAULT,
+                    TimingProfile.DEFAULT,
                     List.of(situation.contact())));
         }
         nodes.forEach(NodeProcess::awaitStarted);
-        if (situation == Situation.NEW_ADDRESS) {
+        if (situation == HostSetup.NEW_ADDRESS) {
             awaitTogether(Map.of());
             stream(0, 1);
             stream(1, 0);
@@ -87,13 +87,13 @@ class OrdinaryHosts {
         long begin = System.nanoTime();
         awaitTogether(hosts.stream()
                 .collect(Collectors.toMap(
-                        host -> Cluster.name(host.number()), host -> situation.address(host.number()))));
+                        host -> ProcessCluster.name(host.number()), host -> situation.address(host.number()))));
         long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
         nodes.get(1).publish(LARGE);
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(nodes)
-                        .allSatisfy(node -> assertThat(node.heard(LARGE)).containsExactly(1, 1)));
-        if (situation == Situation.NEW_ADDRESS) {
+                        .allSatisfy(node -> assertThat(node.deliveries(LARGE)).containsExactly(1, 1)));
+        if (situation == HostSetup.NEW_ADDRESS) {
             assertAllRead(0, 1);
             assertAllRead(1, 0);
         }
@@ -101,16 +101,17 @@ class OrdinaryHosts {
     }
 
     private void stream(int from, int to) {
-        nodes.get(from).ask("stream " + nodes.get(to).name(), "streaming");
-        await().atMost(PATIENCE).until(() -> !nodes.get(to).ask("read", "read ").equals("0"));
+        nodes.get(from).request("stream " + nodes.get(to).name(), "streaming");
+        await().atMost(PATIENCE)
+                .until(() -> !nodes.get(to).request("read", "read ").equals("0"));
     }
 
     /** Ends the stream: nothing of it was lost. */
     private void assertAllRead(int from, int to) {
-        String written = nodes.get(from).ask("end", "written ");
+        String written = nodes.get(from).request("end", "written ");
         await().atMost(PATIENCE)
                 .untilAsserted(
-                        () -> assertThat(nodes.get(to).ask("read", "read ")).isEqualTo(written));
+                        () -> assertThat(nodes.get(to).request("read", "read ")).isEqualTo(written));
     }
 
     /** Waits until all are neighbours, and know each other at those addresses at least. */
@@ -124,7 +125,7 @@ class OrdinaryHosts {
                 }));
     }
 
-    private void tell(Situation situation, long millis) throws IOException {
+    private void tell(HostSetup situation, long millis) throws IOException {
         List<String> lines =
                 nodes.stream().map(node -> Long.toString(lines(node))).toList();
         rows.add("| %s | %.1f s | %s |".formatted(situation, millis / 1_000.0, String.join(", ", lines)));

@@ -51,7 +51,7 @@ class OverlayFaultsTests {
 
     @Test
     void missingEdgeIsAGapButNoFault() {
-        Overlay line = overlay(2, "n2 -", "n1,n3 -", "n2 -");
+        OverlaySnapshot line = overlay(2, "n2 -", "n1,n3 -", "n2 -");
 
         assertThat(line.faults()).isEmpty();
         assertThat(line.gaps()).hasSize(2);
@@ -59,19 +59,19 @@ class OverlayFaultsTests {
 
     @Test
     void passivePeerIsKnownAndHasNoEdge() {
-        Overlay overlay = overlay(2, "- -", "- n1");
+        OverlaySnapshot overlay = overlay(2, "- -", "- n1");
 
         assertThat(overlay.isKnown(N1, N2)).isTrue();
         assertThat(overlay.hasEdge(N1, N2)).isFalse();
     }
 
     /** An overlay of n1, n2 and so on, each given by its views as a node tells them, but without the host. */
-    private static Overlay overlay(int activeSize, String... views) {
-        Map<NodeId, Neighbours> nodes = new HashMap<>();
+    private static OverlaySnapshot overlay(int activeSize, String... views) {
+        Map<NodeId, ViewSnapshot> nodes = new HashMap<>();
         for (int i = 0; i < views.length; i++) {
             String told = views[i].replaceAll("(n\\d)", "$1@faults");
-            nodes.put(Cluster.name(i + 1), Neighbours.parse(told));
+            nodes.put(ProcessCluster.name(i + 1), ViewSnapshot.parse(told));
         }
-        return new Overlay(nodes, activeSize);
+        return new OverlaySnapshot(nodes, activeSize);
     }
 }

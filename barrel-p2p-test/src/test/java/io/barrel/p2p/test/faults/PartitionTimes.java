@@ -35,20 +35,21 @@ class PartitionTimes {
     @Test
     void halvesThatBothWroteAgreeAgain(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        try (Cluster cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("halves"), Pace.DEFAULT)) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("halves"), TimingProfile.DEFAULT)) {
             cluster.startAll();
             cluster.awaitSound();
-            Offers offers = new Offers(cluster);
+            OfferedServices offers = new OfferedServices(cluster);
             IntStream.rangeClosed(1, NODES).forEach(node -> offers.register(node, "of" + node, BEFORE_OF_EACH));
             offers.awaitRight();
             long atRest = sent(cluster);
-            Cluster.pass(REST);
+            ProcessCluster.pass(REST);
             atRest = sent(cluster) - atRest;
 
             long begin = System.nanoTime();
             cluster.network().split(LEFT, RIGHT);
             for (int round = 0; round < ROUNDS; round++) {
-                Cluster.pass(BETWEEN);
+                ProcessCluster.pass(BETWEEN);
                 for (int node = 1; node <= NODES; node++) {
                     offers.register(node, "apart" + round + "of" + node, 1);
                 }
@@ -58,7 +59,7 @@ class PartitionTimes {
             offers.forget(NODES);
             cluster.startAll();
             offers.register(NODES, "again", BEFORE_OF_EACH);
-            Cluster.pass(APART.minusNanos(System.nanoTime() - begin));
+            ProcessCluster.pass(APART.minusNanos(System.nanoTime() - begin));
             assertThat(offers.faults()).hasSize(NODES);
             assertThat(cluster.rosterFaults()).hasSize(NODES);
 
@@ -69,7 +70,7 @@ class PartitionTimes {
     /** Until every roster, and until every registry too is right; and what all nodes sent meanwhile. */
     private record Healed(long rosters, long registries, long bytes) {}
 
-    private static Healed heal(Cluster cluster, Offers offers) {
+    private static Healed heal(ProcessCluster cluster, OfferedServices offers) {
         long before = sent(cluster);
         long begin = System.nanoTime();
         cluster.network().restore();
@@ -82,7 +83,7 @@ class PartitionTimes {
         return new Healed(rosters, registries, bytes);
     }
 
-    private static void report(Offers offers, Healed healed, long atRest) throws IOException {
+    private static void report(OfferedServices offers, Healed healed, long atRest) throws IOException {
         String line = String.format(
                 Locale.ROOT,
                 "%d and %d apart for %d s, %d registrations and %d withdrawals on each side, one node killed and started: every roster "
@@ -102,7 +103,7 @@ class PartitionTimes {
         Files.writeString(Convergence.DIRECTORY.resolve("partition.md"), line + "\n");
     }
 
-    private static long sent(Cluster cluster) {
+    private static long sent(ProcessCluster cluster) {
         return IntStream.rangeClosed(1, NODES)
                 .mapToLong(cluster.network()::sent)
                 .sum();

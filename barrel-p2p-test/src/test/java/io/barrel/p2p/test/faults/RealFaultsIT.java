@@ -32,22 +32,22 @@ class RealFaultsIT {
     /** Services of each node before anything happens. */
     private static final int OF_EACH = 5;
 
-    private Cluster cluster;
-    private Offers offers;
+    private ProcessCluster cluster;
+    private OfferedServices offers;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("six"), Pace.TEST);
+        cluster = new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("six"), TimingProfile.TEST);
         long begin = System.nanoTime();
         cluster.startAll();
-        cluster.awaitNone(Overlay::gaps);
+        cluster.awaitNone(OverlaySnapshot::gaps);
         report(
                 "start of all at once",
                 "complete",
                 Duration.ofNanos(System.nanoTime() - begin).toMillis());
-        cluster.assertLogsExplained(Cluster.STARVED_START);
-        offers = new Offers(cluster);
+        cluster.assertLogsExplained(ProcessCluster.STARVED_START);
+        offers = new OfferedServices(cluster);
         for (int number = 1; number <= NODES; number++) {
             offers.register(number, "of" + number, OF_EACH);
         }
@@ -63,7 +63,7 @@ class RealFaultsIT {
 
     @BeforeEach
     void beginSound() {
-        cluster.awaitNone(Overlay::gaps);
+        cluster.awaitNone(OverlaySnapshot::gaps);
         cluster.markLogs();
     }
 
@@ -76,7 +76,7 @@ class RealFaultsIT {
     @Test
     void neighboursWithoutTheirLinkPartAndMeetAgain() {
         cluster.network().cut(2, 3);
-        report("one link cut", "both ends gave up the edge, overlay sound", awaitParted(2, 3));
+        report("one link cut", "both ends gave up the edge, overlay sound", awaitPartitioned(2, 3));
 
         cluster.network().restore();
         endSound("one link restored");
@@ -85,7 +85,7 @@ class RealFaultsIT {
     @Test
     void edgeThatLostOneDirectionIsGivenUpByBothEnds() {
         cluster.network().cutOneWay(4, 5);
-        report("one direction lost", "both ends gave up the edge, overlay sound", awaitParted(4, 5));
+        report("one direction lost", "both ends gave up the edge, overlay sound", awaitPartitioned(4, 5));
 
         cluster.network().restore();
         endSound("lost direction restored");
@@ -97,14 +97,14 @@ class RealFaultsIT {
         report(
                 "one direction refused by the sender's kernel",
                 "both ends gave up the edge, overlay sound",
-                awaitParted(2, 6));
+                awaitPartitioned(2, 6));
 
         cluster.network().restore();
         endSound("refused direction restored");
     }
 
     @Test
-    void leaderThatStandsStillIsReplacedAndKnowsIt() {
+    void pausedLeaderIsReplacedAndKnowsIt() {
         Leaders leaders = new Leaders(cluster);
         for (int number = 1; number <= NODES; number++) {
             leaders.campaign(number);
@@ -114,7 +114,7 @@ class RealFaultsIT {
         cluster.node(former.number()).freeze();
         Leaders.Grant next = leaders.awaitGrant(begin, term -> term > former.term());
         report("leader stopped", "another leads", next.epochMillis() - begin);
-        Cluster.pass(SETTLED);
+        ProcessCluster.pass(SETTLED);
         cluster.thawAll();
         leaders.assertKnewItsPause(former.number());
         endSound("former leader goes on");
@@ -139,8 +139,11 @@ class RealFaultsIT {
     void frozenNodeIsLeftOutAndReturns() {
         long begin = System.nanoTime();
         cluster.node(3).freeze();
-        report("one node frozen", "the others gave it up, overlay of five sound", cluster.awaitNone(Overlay::gaps));
-        cluster.staysWithout(Overlay::gaps, FROZEN.minusNanos(System.nanoTime() - begin));
+        report(
+                "one node frozen",
+                "the others gave it up, overlay of five sound",
+                cluster.awaitNone(OverlaySnapshot::gaps));
+        cluster.staysWithout(OverlaySnapshot::gaps, FROZEN.minusNanos(System.nanoTime() - begin));
 
         assertThat(offers.faults()).as("nodes that saw the death").hasSize(NODES - 1);
 
@@ -149,22 +152,22 @@ class RealFaultsIT {
     }
 
     /** Waits until the overlay is sound, and neither of the two believes in their edge. */
-    private long awaitParted(int one, int other) {
+    private long awaitPartitioned(int one, int other) {
         return cluster.awaitNone(overlay -> {
             List<String> faults = overlay.faults();
-            if (overlay.hasEdge(Cluster.name(one), Cluster.name(other))) {
+            if (overlay.hasEdge(ProcessCluster.name(one), ProcessCluster.name(other))) {
                 faults.add("the edge is still there");
             }
             return faults;
         });
     }
 
-    private static List<String> memoriesOfTheOtherHalf(Overlay overlay) {
+    private static List<String> memoriesOfTheOtherHalf(OverlaySnapshot overlay) {
         List<String> memories = new ArrayList<>();
         for (int left : LEFT) {
             for (int right : RIGHT) {
-                NodeId one = Cluster.name(left);
-                NodeId other = Cluster.name(right);
+                NodeId one = ProcessCluster.name(left);
+                NodeId other = ProcessCluster.name(right);
                 if (overlay.isKnown(one, other)) {
                     memories.add(one + " and " + other + " know of each other");
                 }
@@ -175,11 +178,11 @@ class RealFaultsIT {
 
     /** Waits for the complete overlay, sees that it lasts, and that the logs say nothing else than what is explained. */
     private void endSound(String scenario) {
-        report(scenario, "overlay complete", cluster.awaitNone(Overlay::gaps));
+        report(scenario, "overlay complete", cluster.awaitNone(OverlaySnapshot::gaps));
         report(scenario, "every roster right", cluster.awaitRosters());
         report(scenario, "every registry of services right", offers.awaitRight());
-        cluster.everyoneHearsEveryoneOnce();
-        cluster.staysWithout(Overlay::gaps, SETTLED);
+        cluster.assertAllToAllBroadcast();
+        cluster.staysWithout(OverlaySnapshot::gaps, SETTLED);
         assertThat(cluster.rosterFaults()).isEmpty();
         assertThat(offers.faults()).isEmpty();
         cluster.assertLogsExplained(List.of());

@@ -38,8 +38,8 @@ class RestartOfAllIT {
     @Test
     void jobGoesOnFromTheSecondItHadReached(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        try (Cluster cluster =
-                new Cluster(ALL.size(), directory, Convergence.DIRECTORY.resolve("restarts"), Pace.TEST)) {
+        try (ProcessCluster cluster = new ProcessCluster(
+                ALL.size(), directory, Convergence.DIRECTORY.resolve("restarts"), TimingProfile.TEST)) {
             startAll(cluster);
             for (int kill = 0; kill < KILLS; kill++) {
                 awaitRuns(3);
@@ -59,12 +59,13 @@ class RestartOfAllIT {
     void valuesThatWereStoredAreThereAgain(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
         StoredKeys stored = new StoredKeys();
-        try (Cluster cluster = new Cluster(ALL.size(), directory, Convergence.DIRECTORY.resolve("stored"), Pace.TEST)) {
+        try (ProcessCluster cluster = new ProcessCluster(
+                ALL.size(), directory, Convergence.DIRECTORY.resolve("stored"), TimingProfile.TEST)) {
             cluster.startAll();
             for (int kill = 0; kill < KILLS; kill++) {
                 String life = "life" + kill;
                 cluster.running()
-                        .forEach(node -> node.ask("write " + node.name().name() + life + " " + WRITERS, "writing"));
+                        .forEach(node -> node.request("write " + node.name().name() + life + " " + WRITERS, "writing"));
                 int before = stored.count();
                 await().atMost(PATIENCE).until(() -> {
                     stored.add(cluster.running());
@@ -84,11 +85,11 @@ class RestartOfAllIT {
         System.out.println(KILLS + " kills, " + stored.count() + " stored, none missing");
     }
 
-    private void startAll(Cluster cluster) {
+    private void startAll(ProcessCluster cluster) {
         cluster.startAll();
         for (NodeProcess node : cluster.running()) {
             processes.add(node);
-            node.ask("work", "working");
+            node.request("work", "working");
         }
     }
 

@@ -42,13 +42,13 @@ class ServicesIT {
     /** Events that say that a service is gone. */
     private static final Set<String> ENDS = Set.of("unregistered", "servicedown");
 
-    private Cluster cluster;
+    private ProcessCluster cluster;
 
     @BeforeAll
     void start(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("services"), Pace.CHURN);
-        endSound(Cluster.STARVED_START);
+        cluster = new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("services"), TimingProfile.CHURN);
+        endSound(ProcessCluster.STARVED_START);
     }
 
     @AfterAll
@@ -60,7 +60,7 @@ class ServicesIT {
 
     @AfterEach
     void endSound() {
-        endSound(List.of(Cluster.STARVED_HANDSHAKE));
+        endSound(List.of(ProcessCluster.STARVED_HANDSHAKE));
     }
 
     private void endSound(List<Explained> explained) {
@@ -85,7 +85,7 @@ class ServicesIT {
                 most = Math.max(most, from.services().otherLinks());
             }
         }
-        assertThat(most).isGreaterThan(Pace.CHURN.membership().activeSize());
+        assertThat(most).isGreaterThan(TimingProfile.CHURN.membership().activeSize());
         for (NodeProcess node : nodes()) {
             await().atMost(PATIENCE)
                     .pollInterval(POLL)
@@ -127,7 +127,7 @@ class ServicesIT {
 
     @Test
     void servicesOfAKilledNodeAreSeenUntilTheRosterSaysDeadAndNotAfter() {
-        NodeId victim = Cluster.name(VICTIM);
+        NodeId victim = ProcessCluster.name(VICTIM);
         cluster.node(VICTIM).services().register("doomed", OF_ONE);
         awaitOffered(victim, "doomed");
         long begin = System.currentTimeMillis();
@@ -159,22 +159,22 @@ class ServicesIT {
     private static List<String> doom(NodeProcess node, long begin) {
         return node.events().stream()
                 .filter(event -> event.epochMillis() >= begin)
-                .filter(event -> event.peer().equals(Cluster.name(VICTIM)))
+                .filter(event -> event.peer().equals(ProcessCluster.name(VICTIM)))
                 .filter(event -> event.type().equals("dead") || event.detail().startsWith("doomed-"))
-                .map(NodeEvent::type)
+                .map(ProcessEvent::type)
                 .toList();
     }
 
     @Test
     void churnOfActiveViewsAloneEndsNoService() {
-        NodeId lasting = Cluster.name(3);
+        NodeId lasting = ProcessCluster.name(3);
         cluster.node(3).services().register("lasting", OF_ONE);
         awaitOffered(lasting, "lasting");
         long begin = System.currentTimeMillis();
 
-        Cluster.pass(CHURN);
+        ProcessCluster.pass(CHURN);
 
-        List<NodeEvent> events = nodes().stream()
+        List<ProcessEvent> events = nodes().stream()
                 .flatMap(node -> node.events().stream())
                 .filter(event -> event.epochMillis() >= begin)
                 .toList();
@@ -190,7 +190,7 @@ class ServicesIT {
     void requestsThatCannotBeAnsweredFailForTheRightReasonAndNothingStaysBehind() {
         NodeServices caller = cluster.node(1).services();
         NodeServices crowded = cluster.node(4).services();
-        NodeId paused = Cluster.name(3);
+        NodeId paused = ProcessCluster.name(3);
 
         assertThat(caller.flood(crowded.node().name(), "stuck")).isEqualTo("OVERLOADED");
         assertThat(caller.pending()).isPositive();

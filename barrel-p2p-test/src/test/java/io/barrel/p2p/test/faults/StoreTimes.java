@@ -22,7 +22,7 @@ class StoreTimes {
 
     /** What a node says in a JVM of its own. */
     private static List<Long> measure(Path directory, String what, int count) throws IOException {
-        Command.Result result = Command.run(
+        SystemCommand.Result result = SystemCommand.run(
                 "",
                 List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -13,7 +13,7 @@ final class StoredKeys {
     /** Adds what nodes have told until now. */
     void add(List<NodeProcess> nodes) {
         for (NodeProcess node : nodes) {
-            for (NodeEvent event : node.events()) {
+            for (ProcessEvent event : node.events()) {
                 if (event.type().equals("stored")) {
                     int end = event.detail().lastIndexOf('-');
                     last.merge(
@@ -34,6 +34,6 @@ final class StoredKeys {
         String keys = last.entrySet().stream()
                 .map(name -> name.getKey() + "=" + name.getValue())
                 .collect(Collectors.joining(","));
-        return keys.isEmpty() ? 0 : Integer.parseInt(node.ask("missing " + keys, "missing "));
+        return keys.isEmpty() ? 0 : Integer.parseInt(node.request("missing " + keys, "missing "));
     }
 }

@@ -34,7 +34,8 @@ class SuspicionTimes {
     @Test
     void everyNodeLearnsOfEachFault(@TempDir Path directory) throws IOException {
         Namespaces.assumePermitted();
-        try (Cluster cluster = new Cluster(NODES, directory, Convergence.DIRECTORY.resolve("ten"), Pace.DEFAULT)) {
+        try (ProcessCluster cluster =
+                new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("ten"), TimingProfile.DEFAULT)) {
             cluster.startAll();
             cluster.awaitSound();
             for (int round = 0; round < ROUNDS; round++) {
@@ -49,7 +50,7 @@ class SuspicionTimes {
                 cluster.thawAll();
                 cluster.awaitSound();
             }
-            Offers offers = new Offers(cluster);
+            OfferedServices offers = new OfferedServices(cluster);
             IntStream.rangeClosed(1, NODES).forEach(node -> offers.register(node, "of" + node, SERVICES));
             offers.awaitRight();
             for (int round = 0; round < ROUNDS; round++) {
@@ -59,7 +60,7 @@ class SuspicionTimes {
         Files.writeString(Convergence.DIRECTORY.resolve("suspicion.md"), table);
     }
 
-    private void measure(Cluster cluster, String fault, int victim, Runnable happen) {
+    private void measure(ProcessCluster cluster, String fault, int victim, Runnable happen) {
         long begin = System.currentTimeMillis();
         happen.run();
         List<Long> suspected = new ArrayList<>();
@@ -75,10 +76,10 @@ class SuspicionTimes {
     }
 
     /** SIGSTOP of three seconds: no death, or one and one revival; and its services end only where it counts as dead, and as long as it does. */
-    private void shortStop(Cluster cluster, Offers offers, int victim) {
+    private void shortStop(ProcessCluster cluster, OfferedServices offers, int victim) {
         long begin = System.currentTimeMillis();
         cluster.node(victim).freeze();
-        Cluster.pass(SHORT_STOP);
+        ProcessCluster.pass(SHORT_STOP);
         cluster.thawAll();
         cluster.awaitSound();
         List<Long> deaths = others(cluster, victim).stream()
@@ -98,7 +99,7 @@ class SuspicionTimes {
         row("`SIGSTOP` of n" + victim + " for 3 s", "deaths per node " + deaths, "revivals per node " + revivals);
     }
 
-    private static List<NodeProcess> others(Cluster cluster, int victim) {
+    private static List<NodeProcess> others(ProcessCluster cluster, int victim) {
         return IntStream.rangeClosed(1, NODES)
                 .filter(number -> number != victim)
                 .mapToObj(cluster::node)
@@ -111,7 +112,7 @@ class SuspicionTimes {
 
     private static long firstEvent(NodeProcess witness, String type, int victim, long begin) {
         return matching(witness, type, victim, begin).stream()
-                .mapToLong(NodeEvent::epochMillis)
+                .mapToLong(ProcessEvent::epochMillis)
                 .min()
                 .orElse(0);
     }
@@ -120,8 +121,8 @@ class SuspicionTimes {
         return matching(witness, type, victim, begin).size();
     }
 
-    private static List<NodeEvent> matching(NodeProcess witness, String type, int victim, long begin) {
-        NodeId node = Cluster.name(victim);
+    private static List<ProcessEvent> matching(NodeProcess witness, String type, int victim, long begin) {
+        NodeId node = ProcessCluster.name(victim);
         return witness.events().stream()
                 .filter(event -> event.epochMillis() >= begin
                         && event.type().equals(type)

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class UdpFaultProxyTests {
 
-    private final Line target = new Line();
-    private final Line client = new Line();
+    private final TestUdpSocket target = new TestUdpSocket();
+    private final TestUdpSocket client = new TestUdpSocket();
     private final UdpFaultProxy proxy = UdpFaultProxy.to(target.address());
 
     @AfterEach
@@ -38,7 +38,7 @@ class UdpFaultProxyTests {
 
     @Test
     void clientsAreKeptApart() {
-        try (Line other = new Line()) {
+        try (TestUdpSocket other = new TestUdpSocket()) {
             client.send(proxy.address(), 1);
             assertThat(target.receive()).isEqualTo(1);
             InetSocketAddress ofClient = target.lastSender();
@@ -135,7 +135,7 @@ class UdpFaultProxyTests {
 
     @Test
     void oneDirectionOfOneClientIsBlockedUntilHealed() {
-        try (Line other = new Line()) {
+        try (TestUdpSocket other = new TestUdpSocket()) {
             proxy.faults(client.address(), Direction.TO_TARGET, UdpFaults.BLOCKED);
             client.send(proxy.address(), 1);
             awaitReceived(1);
@@ -169,7 +169,7 @@ class UdpFaultProxyTests {
     @Test
     void targetMayBeSetLaterAndChange() {
         try (UdpFaultProxy late = UdpFaultProxy.open();
-                Line second = new Line()) {
+                TestUdpSocket second = new TestUdpSocket()) {
             client.send(late.address(), 1);
             await().until(() -> late.counts(Direction.TO_TARGET).dropped() == 1);
             late.target(target.address());
@@ -185,7 +185,7 @@ class UdpFaultProxyTests {
 
     @Test
     void strangersCannotAnswerForTheTarget() {
-        try (Line stranger = new Line()) {
+        try (TestUdpSocket stranger = new TestUdpSocket()) {
             client.send(proxy.address(), 1);
             target.receive();
             stranger.send(target.lastSender(), 13);

@@ -1,11 +1,11 @@
 package io.barrel.p2p.benchmarks.jmh;
 
-import io.barrel.p2p.gossip.GossipCodec;
-import io.barrel.p2p.gossip.GossipFrame;
-import io.barrel.p2p.gossip.GossipMessage.Announcement;
-import io.barrel.p2p.gossip.GossipMessage.IHave;
-import io.barrel.p2p.gossip.GossipMessage.Push;
-import io.barrel.p2p.gossip.MessageId;
+import io.barrel.p2p.internal.protocol.plumtree.GossipCodec;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.Optional;

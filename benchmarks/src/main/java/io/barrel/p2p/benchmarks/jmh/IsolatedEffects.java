@@ -1,6 +1,6 @@
 package io.barrel.p2p.benchmarks.jmh;
 
-import io.barrel.p2p.machine.Effects;
+import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.function.Consumer;

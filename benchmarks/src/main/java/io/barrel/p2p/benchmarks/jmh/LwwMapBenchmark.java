@@ -1,12 +1,12 @@
 package io.barrel.p2p.benchmarks.jmh;
 
-import io.barrel.p2p.clock.HybridClock;
-import io.barrel.p2p.replica.LwwMap;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.replica.LwwMap;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
-import io.barrel.p2p.replica.ReplicaEntry;
-import io.barrel.p2p.replica.ReplicaInput;
-import io.barrel.p2p.replica.ReplicaOutput;
-import io.barrel.p2p.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.List;

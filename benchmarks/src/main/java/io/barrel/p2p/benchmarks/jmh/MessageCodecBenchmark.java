@@ -1,7 +1,7 @@
 package io.barrel.p2p.benchmarks.jmh;
 
-import io.barrel.p2p.messaging.MessageCodec;
-import io.barrel.p2p.messaging.MessageFrame;
+import io.barrel.p2p.internal.protocol.rpc.MessageCodec;
+import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.barrel.p2p.benchmarks.jmh;
 
+import io.barrel.p2p.internal.protocol.swim.RosterLinks;
+import io.barrel.p2p.internal.protocol.swim.RosterReplica;
+import io.barrel.p2p.internal.protocol.swim.RosterSelf;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.roster.RosterConfig;
-import io.barrel.p2p.roster.RosterLinks;
-import io.barrel.p2p.roster.RosterReplica;
-import io.barrel.p2p.roster.RosterSelf;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.List;
@@ -75,7 +75,7 @@ public class RosterBenchmark {
         }
 
         @Override
-        public boolean heardWithin(NodeId node, long millis) {
+        public boolean receivedWithin(NodeId node, long millis) {
             return false;
         }
     }

@@ -1,9 +1,9 @@
 package io.barrel.p2p.benchmarks.load;
 
-import io.barrel.p2p.QuicRuntime;
-import io.barrel.p2p.engine.BoundTransport;
-import io.barrel.p2p.engine.NodeRuntime;
-import io.barrel.p2p.transport.Loop;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.BoundTransport;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationTargetException;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class BodyLimit implements Filter {
 
     /** A map takes values of 64,000 bytes, which JSON may write with six characters for each. */
-    static final int MOST = 1 << 20;
+    static final int MAX_BYTES = 1 << 20;
 
     private static final String REFUSAL =
             "{\"error\":\"too_large\",\"reason\":\"The body has more than 1 MiB. Only an import takes more, with"
@@ -42,17 +42,17 @@ final class BodyLimit implements Filter {
     @Override
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
-        if (!(request instanceof HttpServletRequest posted) || !concerns(posted)) {
+        if (!(request instanceof HttpServletRequest posted) || !appliesTo(posted)) {
             chain.doFilter(request, response);
         } else if (posted.getContentLengthLong() >= 0) {
-            if (posted.getContentLengthLong() > MOST) {
+            if (posted.getContentLengthLong() > MAX_BYTES) {
                 refuse(response);
             } else {
                 chain.doFilter(request, response);
             }
         } else {
-            byte[] body = posted.getInputStream().readNBytes(MOST + 1);
-            if (body.length > MOST) {
+            byte[] body = posted.getInputStream().readNBytes(MAX_BYTES + 1);
+            if (body.length > MAX_BYTES) {
                 refuse(response);
             } else {
                 chain.doFilter(new ReadRequest(posted, body), response);
@@ -60,7 +60,7 @@ final class BodyLimit implements Filter {
         }
     }
 
-    private boolean concerns(HttpServletRequest request) {
+    private boolean appliesTo(HttpServletRequest request) {
         if (!request.getMethod().equals("POST")) {
             return false;
         }

@@ -15,7 +15,7 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 final class PathContributor implements EndpointContributor {
 
     /** Several times what a link needs to move. */
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Paths paths;
 
@@ -31,7 +31,7 @@ final class PathContributor implements EndpointContributor {
     }
 
     private PathsDescriptor.Path migrate(String name) {
-        return PathsDescriptor.Path.of(await(paths.migrate(knownNode(name), PATIENCE)));
+        return PathsDescriptor.Path.of(await(paths.migrate(knownNode(name), TIMEOUT)));
     }
 
     private PathsDescriptor.Path path(String name) {

@@ -28,41 +28,41 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks every member for its neighbours. There is one survey at a time, and its result is reused for a moment, so that many callers do not
- * cause more requests. Any thread. Blocks until the members have answered, for {@link #PATIENCE} at most, and before that until a running
+ * cause more requests. Any thread. Blocks until the members have answered, for {@link #TIMEOUT} at most, and before that until a running
  * survey has ended.
  */
 final class TopologyCollector {
 
-    static final Duration PATIENCE = Duration.ofSeconds(3);
-    static final Duration FRESH = Duration.ofSeconds(2);
-    static final int PARALLEL = 32;
+    static final Duration TIMEOUT = Duration.ofSeconds(3);
+    static final Duration CACHE_TTL = Duration.ofSeconds(2);
+    static final int MAX_CONCURRENCY = 32;
 
     private static final Logger logger = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.membership.OverlaySurvey");
 
     private final BarrelP2p node;
-    private final Duration patience;
-    private final Duration fresh;
+    private final Duration timeout;
+    private final Duration cacheTtl;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable OverlayDescriptor last;
     private long takenNanos;
 
     /** Creates a survey in which the given node asks. */
     TopologyCollector(BarrelP2p node) {
-        this(node, PATIENCE, FRESH);
+        this(node, TIMEOUT, CACHE_TTL);
     }
 
-    TopologyCollector(BarrelP2p node, Duration patience, Duration fresh) {
+    TopologyCollector(BarrelP2p node, Duration timeout, Duration cacheTtl) {
         this.node = node;
-        this.patience = patience;
-        this.fresh = fresh;
+        this.timeout = timeout;
+        this.cacheTtl = cacheTtl;
     }
 
     OverlayDescriptor overlay() {
         lock.lock();
         try {
             OverlayDescriptor found = last;
-            if (found == null || System.nanoTime() - takenNanos >= fresh.toNanos()) {
-                found = ask();
+            if (found == null || System.nanoTime() - takenNanos >= cacheTtl.toNanos()) {
+                found = collect();
                 last = found;
                 takenNanos = System.nanoTime();
             }
@@ -75,9 +75,9 @@ final class TopologyCollector {
         }
     }
 
-    private OverlayDescriptor ask() throws InterruptedException {
+    private OverlayDescriptor collect() throws InterruptedException {
         Instant at = Instant.now();
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         List<NodeId> alive = node.roster().members().stream()
                 .filter(member -> member.status() == MemberStatus.ALIVE)
                 .map(Member::node)
@@ -106,7 +106,7 @@ final class TopologyCollector {
     private Map<NodeId, CompletableFuture<Answer>> request(List<NodeId> members, long deadline)
             throws InterruptedException {
         Map<NodeId, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
-        Semaphore free = new Semaphore(PARALLEL);
+        Semaphore free = new Semaphore(MAX_CONCURRENCY);
         for (NodeId member : members) {
             if (!free.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 break;
@@ -128,7 +128,7 @@ final class TopologyCollector {
             CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
                     .get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            logger.atDebug().log("Not every member reported its neighbours within {}", PATIENCE);
+            logger.atDebug().log("Not every member reported its neighbours within {}", TIMEOUT);
         } catch (ExecutionException e) {
             throw new IllegalStateException("an answer is never a failure", e);
         }

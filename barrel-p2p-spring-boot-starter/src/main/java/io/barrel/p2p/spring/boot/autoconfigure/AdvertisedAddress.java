@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.text.WrittenText;
+import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.PeerAddress;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ record AdvertisedAddress(@Nullable String host, int port) {
      * @throws InvalidConfigurationException if the text after the host is not a port
      */
     static AdvertisedAddress parse(@Nullable String written) {
-        String text = written == null ? null : WrittenText.value(written);
+        String text = written == null ? null : UserText.value(written);
         if (text == null || !hasPort(text)) {
             return new AdvertisedAddress(text == null ? null : withoutBrackets(text), 0);
         }

@@ -89,7 +89,7 @@ final class ChildContextEvents implements DisposableBean {
             }
             MethodFilter listens = method -> AnnotatedElementUtils.hasAnnotation(method, EventListener.class);
             return MethodIntrospector.selectMethods(type, listens).stream()
-                    .filter(method -> hearsOfTheNode(method, type))
+                    .filter(method -> receivesNodeEvents(method, type))
                     .map(method -> new ApplicationListenerMethodAdapter(bean, type, method).getListenerId())
                     .collect(Collectors.toSet());
         } catch (RuntimeException | LinkageError e) {
@@ -98,17 +98,17 @@ final class ChildContextEvents implements DisposableBean {
         }
     }
 
-    private static boolean hearsOfTheNode(Method method, Class<?> bean) {
+    private static boolean receivesNodeEvents(Method method, Class<?> bean) {
         EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
         return (listener == null || listener.classes().length == 0)
-                ? hearsOfTheNode(ResolvableType.forMethodParameter(method, 0, bean))
+                ? receivesNodeEvents(ResolvableType.forMethodParameter(method, 0, bean))
                 : Stream.of(listener.classes())
                         .map(ResolvableType::forClass)
-                        .anyMatch(ChildContextEvents::hearsOfTheNode);
+                        .anyMatch(ChildContextEvents::receivesNodeEvents);
     }
 
     /** Whether a listener to that type gets events of the node, or the application events that carry them. */
-    private static boolean hearsOfTheNode(ResolvableType type) {
+    private static boolean receivesNodeEvents(ResolvableType type) {
         Class<?> named = type.resolve(Object.class);
         Class<?> event = PayloadApplicationEvent.class.isAssignableFrom(named)
                 ? type.as(PayloadApplicationEvent.class).getGeneric().resolve(Object.class)

@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.internal.base.framing.Limits;
 import io.barrel.p2p.spring.boot.internal.cloud.WebPaths;
 import io.barrel.p2p.spring.boot.internal.endpoint.ConsoleAddresses;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
-import io.barrel.p2p.wire.Limits;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

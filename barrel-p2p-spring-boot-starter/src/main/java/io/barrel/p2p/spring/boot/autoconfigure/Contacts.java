@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.text.WrittenText;
+import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,9 @@ final class Contacts {
     /** Reads the DNS names in a property, with or without the leading {@code dns:}. */
     static List<ContactSpec.Dns> parseNames(String property, List<String> texts, int listenPort) {
         return each(property, texts, text -> {
-            String spec = WrittenText.value(text).regionMatches(true, 0, DNS, 0, DNS.length())
+            String spec = UserText.value(text).regionMatches(true, 0, DNS, 0, DNS.length())
                     ? text
-                    : DNS + WrittenText.value(text);
+                    : DNS + UserText.value(text);
             return (ContactSpec.Dns) ContactSpec.parse(spec, listenPort);
         });
     }
@@ -35,7 +35,7 @@ final class Contacts {
         for (int i = 0; i < texts.size(); i++) {
             String text = texts.get(i);
             // Empty after a trailing comma, or for a variable without a value.
-            if (WrittenText.value(text).isEmpty()) {
+            if (UserText.value(text).isEmpty()) {
                 continue;
             }
             try {

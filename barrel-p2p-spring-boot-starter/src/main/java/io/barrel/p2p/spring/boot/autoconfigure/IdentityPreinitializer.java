@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.security.NodeIdentity;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import java.security.SecureRandom;
 import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitializer;
 

@@ -14,7 +14,7 @@ final class NodeApplicationEvent<T extends NodeEvent> extends PayloadApplication
 
     private static final long serialVersionUID = 1L;
 
-    private final transient Set<Object> heard = ConcurrentHashMap.newKeySet();
+    private final transient Set<Object> notified = ConcurrentHashMap.newKeySet();
 
     NodeApplicationEvent(Object source, T event) {
         super(source, event);
@@ -22,6 +22,6 @@ final class NodeApplicationEvent<T extends NodeEvent> extends PayloadApplication
 
     /** Whether this is the first call for that listener. */
     boolean isNewTo(Object listener) {
-        return heard.add(listener);
+        return notified.add(listener);
     }
 }

@@ -2,8 +2,8 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
-import io.barrel.p2p.text.WrittenText;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
@@ -24,7 +24,7 @@ final class NodeConfigMapper {
         return BarrelP2pConfig.builder()
                 .nodeName(nodeName(properties.nodeName()))
                 .clusterName(properties.clusterName())
-                .bindAddress(WrittenText.value(properties.bindAddress()))
+                .bindAddress(UserText.value(properties.bindAddress()))
                 .listenPort(properties.listenPort())
                 .advertiseHost(advertised.host())
                 .advertisePort(advertised.port())
@@ -48,7 +48,7 @@ final class NodeConfigMapper {
             return null;
         }
         try {
-            return NodeId.of(WrittenText.value(name));
+            return NodeId.of(UserText.value(name));
         } catch (MalformedInputException e) {
             InvalidConfigurationException refused = new InvalidConfigurationException(
                     "node-name",

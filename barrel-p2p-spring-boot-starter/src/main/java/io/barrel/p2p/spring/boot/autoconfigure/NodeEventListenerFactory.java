@@ -42,7 +42,7 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
     }
 
     /** Calls the methods that were not called because a listener of another kind threw before their turn. */
-    void callTheRest(NodeApplicationEvent<?> event) {
+    void invokeRemaining(NodeApplicationEvent<?> event) {
         for (Listener listener : listeners) {
             if (listener.supportsEventType(event.getResolvableType())) {
                 listener.onApplicationEvent(event);

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.QuicRuntime;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -19,7 +19,7 @@ final class NodeRuntimeHints implements RuntimeHintsRegistrar {
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
         hints.resources()
-                .registerPattern("io/barrel/p2p/engine/version.properties")
+                .registerPattern("io/barrel/p2p/internal/runtime/engine/version.properties")
                 .registerPattern("META-INF/spring/" + AutoConfiguration.class.getName() + ".imports");
         KnownProperties.configurations().forEach(type -> hints.reflection().registerType(type));
         BindableRuntimeHintsRegistrar.forTypes(KnownProperties.types()).registerHints(hints);

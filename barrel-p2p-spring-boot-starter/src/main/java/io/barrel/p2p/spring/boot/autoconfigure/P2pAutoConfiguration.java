@@ -2,8 +2,8 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.disk.NettyDirectory;
 import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.io.disk.NettyDirectory;
 import io.barrel.p2p.membership.Membership;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.revocation.Revocations;
@@ -166,10 +166,10 @@ public final class P2pAutoConfiguration {
             ObjectProvider<Drainable> work,
             ObjectProvider<ClaimProperties> properties,
             Environment environment) {
-        Duration patience =
+        Duration stopTimeout =
                 properties.getIfAvailable(() -> ClaimProperties.DEFAULT).stopTimeout();
         return new P2pLeaveLifecycle(
-                node, work::stream, P2pLeaveLifecycle.within(shutdownPhase(environment), patience));
+                node, work::stream, P2pLeaveLifecycle.within(shutdownPhase(environment), stopTimeout));
     }
 
     private static Duration shutdownPhase(Environment environment) {

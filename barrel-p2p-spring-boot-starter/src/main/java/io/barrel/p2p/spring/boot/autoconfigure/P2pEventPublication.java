@@ -73,7 +73,7 @@ final class P2pEventPublication
                     .setCause(e)
                     .addKeyValue("eventText", event)
                     .log("An ApplicationListener failed on {}; the @EventListener methods are still called", event);
-            methods.callTheRest(carrier);
+            methods.invokeRemaining(carrier);
         }
         publishAbove(carrier, parent);
     }

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.concurrent.DelayScheduler;
+import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Drainable;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
 
     private final BarrelP2p node;
     private final Supplier<Stream<Drainable>> work;
-    private final Duration patience;
+    private final Duration drainTimeout;
     private final DelayScheduler timeouts = new DelayScheduler("barrel-p2p-leave");
     private volatile boolean running;
 
@@ -47,19 +47,19 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
      * Leaves when it is stopped.
      *
      * @param work what else ends before
-     * @param patience how long all that only this node does may take to end
+     * @param drainTimeout how long all that only this node does may take to end
      */
-    P2pLeaveLifecycle(BarrelP2p node, Supplier<Stream<Drainable>> work, Duration patience) {
+    P2pLeaveLifecycle(BarrelP2p node, Supplier<Stream<Drainable>> work, Duration drainTimeout) {
         this.node = node;
         this.work = work;
-        this.patience = patience;
+        this.drainTimeout = drainTimeout;
     }
 
     /** How long work may take to end, so that there is time to leave before Spring goes on with the next phase. */
-    static Duration within(Duration phase, Duration patience) {
+    static Duration within(Duration phase, Duration drainTimeout) {
         Duration longest = phase.minusMillis(2 * LEAVE_MILLIS);
-        if (patience.compareTo(longest) <= 0) {
-            return patience;
+        if (drainTimeout.compareTo(longest) <= 0) {
+            return drainTimeout;
         }
         return longest.isNegative() ? Duration.ZERO : longest;
     }
@@ -87,8 +87,8 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
             callback.run();
             return;
         }
-        long deadline = System.nanoTime() + patience.toNanos();
-        within(patience.toMillis(), this::finish)
+        long deadline = System.nanoTime() + drainTimeout.toNanos();
+        within(drainTimeout.toMillis(), this::finish)
                 .handle(P2pLeaveLifecycle::warnOfWork)
                 .thenCompose(done -> retire(deadline))
                 .handle(P2pLeaveLifecycle::warnOfWork)

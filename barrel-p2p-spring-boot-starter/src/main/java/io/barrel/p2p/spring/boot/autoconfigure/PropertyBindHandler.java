@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
-import io.barrel.p2p.error.DurationText;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.error.DurationText;
+import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
-import io.barrel.p2p.text.WrittenText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,8 +68,7 @@ final class PropertyBindHandler extends AbstractBindHandler {
 
     private boolean isEmpty(ConfigurationPropertyName name, String text) {
         try {
-            return WrittenText.strip(variables.resolveRequiredPlaceholders(text))
-                    .isEmpty();
+            return UserText.strip(variables.resolveRequiredPlaceholders(text)).isEmpty();
         } catch (IllegalArgumentException unresolved) {
             // The message of this exception has the whole value, which may be a secret.
             throw notSet(property(name), text);

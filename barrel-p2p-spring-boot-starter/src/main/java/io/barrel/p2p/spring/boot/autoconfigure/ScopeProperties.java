@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
-import io.barrel.p2p.text.WrittenText;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -27,7 +27,7 @@ public record ScopeProperties(@Nullable String scope) {
      */
     Scope config(@Nullable String applicationName) {
         String application = application(applicationName);
-        String name = scope == null ? "" : WrittenText.value(scope);
+        String name = scope == null ? "" : UserText.value(scope);
         if (!name.equalsIgnoreCase(APPLICATION)) {
             return Scope.of(application, name.isEmpty() ? null : name);
         }
@@ -40,7 +40,7 @@ public record ScopeProperties(@Nullable String scope) {
 
     /** Spring accepts any text as the name of an application, so one that a scope cannot have is changed, not refused. */
     private static @Nullable String application(@Nullable String written) {
-        String name = written == null ? "" : WrittenText.strip(written).replaceAll("\\p{Cc}", " ");
+        String name = written == null ? "" : UserText.strip(written).replaceAll("\\p{Cc}", " ");
         if (name.length() <= Scope.MAX_NAME) {
             return name.isEmpty() ? null : name;
         }

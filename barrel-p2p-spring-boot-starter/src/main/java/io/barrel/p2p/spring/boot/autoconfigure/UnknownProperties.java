@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.spring.boot.internal.support.EditDistance;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
-import io.barrel.p2p.text.ShownText;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Locale;
@@ -56,7 +56,7 @@ final class UnknownProperties {
         logger.atWarn()
                 .log(
                         "{} is not a property of this version and has no effect{}{}",
-                        ShownText.of(name),
+                        LogSafeText.of(name),
                         nearest(name)
                                 .map(known -> "; did you mean barrel.p2p." + known + "?")
                                 .orElse(""),

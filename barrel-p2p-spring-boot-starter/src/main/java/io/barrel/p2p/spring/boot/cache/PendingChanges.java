@@ -23,9 +23,9 @@ final class PendingChanges {
     private boolean cleared;
 
     /** All changes of the cache after the first time and up to the second are this transaction's own. */
-    private long ownAfter = Long.MAX_VALUE;
+    private long localAfter = Long.MAX_VALUE;
 
-    private long ownUntil = Long.MAX_VALUE;
+    private long localUntil = Long.MAX_VALUE;
 
     /**
      * What is pending for a key.
@@ -104,7 +104,7 @@ final class PendingChanges {
         Put put = entry.put();
         if (put != null && put.kind() != Put.Kind.LOAD) {
             long since = Math.min(put.since(), start);
-            own(cache.put(put.since(since >= ownAfter ? Math.max(since, ownUntil) : since)));
+            own(cache.put(put.since(since >= localAfter ? Math.max(since, localUntil) : since)));
         } else if (entry.changed()) {
             own(cache.evict(key, true).change());
         } else if (put != null) {
@@ -114,9 +114,9 @@ final class PendingChanges {
 
     /** The transaction's own changes do not conflict with its later puts. */
     private void own(Change change) {
-        if (change.previous() != ownUntil) {
-            ownAfter = change.previous();
+        if (change.previous() != localUntil) {
+            localAfter = change.previous();
         }
-        ownUntil = change.time();
+        localUntil = change.time();
     }
 }

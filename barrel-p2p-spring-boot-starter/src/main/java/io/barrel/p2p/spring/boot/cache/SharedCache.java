@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.cache.Eviction;
-import io.barrel.p2p.cache.EvictionBus;
 import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import io.barrel.p2p.spring.boot.cache.HashedKey.Schema;
 import io.barrel.p2p.spring.boot.cache.RecentEvictions.Change;
 import java.util.ArrayList;

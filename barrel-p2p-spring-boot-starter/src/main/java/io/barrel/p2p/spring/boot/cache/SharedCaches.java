@@ -1,10 +1,10 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.cache.Eviction;
-import io.barrel.p2p.cache.EvictionBus;
 import io.barrel.p2p.cache.Evictions;
-import io.barrel.p2p.cache.EvictionsClient;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.client.cache.EvictionsClient;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

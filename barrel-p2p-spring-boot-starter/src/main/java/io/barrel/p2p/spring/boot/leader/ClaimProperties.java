@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.claim.ClaimConfig;
-import io.barrel.p2p.error.Check;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -23,7 +23,7 @@ public record ClaimProperties(
     public static final ClaimProperties DEFAULT = new ClaimProperties(Duration.ofSeconds(20), Duration.ofSeconds(20));
 
     public ClaimConfig config() {
-        Check.range("claim.stop-timeout", stopTimeout, Duration.ZERO, Duration.ofHours(1));
+        ConfigChecks.range("claim.stop-timeout", stopTimeout, Duration.ZERO, Duration.ofHours(1));
         return ClaimConfig.builder().arrivalTimeout(arrivalTimeout).build();
     }
 }

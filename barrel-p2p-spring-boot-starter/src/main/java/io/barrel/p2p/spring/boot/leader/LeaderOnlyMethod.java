@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.leader;
 
-import io.barrel.p2p.claim.GroupNames;
+import io.barrel.p2p.internal.state.claim.GroupNames;
 import io.barrel.p2p.leader.LeaderElection;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;

@@ -115,7 +115,7 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
             // First, so that a lazy bean is created without the value.
             forEachBean(property, (bean, instance) -> originals(bean).remember(instance, name(property)));
             source.getSource().put(property, value);
-            bindAnew(property);
+            rebind(property);
         }
     }
 
@@ -125,7 +125,7 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
                     .map(LiveProperties::name)
                     .toList();
             forEachBean(property, (bean, instance) -> originals(bean).restore(instance, name(property), remaining));
-            bindAnew(property);
+            rebind(property);
         }
     }
 
@@ -134,10 +134,10 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
                 bean.getName(), key -> new OriginalValues(prefix(bean).getNumberOfElements()));
     }
 
-    private void bindAnew(String property) {
+    private void rebind(String property) {
         CopyOnWriteBinding.during(() -> {
             if (cloud) {
-                attempt(property, () -> Cloud.tell(context, property));
+                attempt(property, () -> Cloud.publish(context, property));
             } else {
                 forEachBean(
                         property,
@@ -189,7 +189,7 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
     /** Apart, because its classes may be missing. */
     private static final class Cloud {
 
-        static void tell(ConfigurableApplicationContext context, String property) {
+        static void publish(ConfigurableApplicationContext context, String property) {
             context.publishEvent(new EnvironmentChangeEvent(context, Set.of(property)));
         }
     }

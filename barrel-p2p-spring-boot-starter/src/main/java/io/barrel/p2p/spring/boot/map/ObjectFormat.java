@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.map;
 
-import io.barrel.p2p.map.VerifyingFormat;
+import io.barrel.p2p.internal.client.map.VerifyingFormat;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.internal.method.TypedPayloads;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.map;
 
-import io.barrel.p2p.text.Redaction;
+import io.barrel.p2p.internal.base.text.Redaction;
 import org.springframework.beans.factory.DisposableBean;
 
 /** Lets values into the log for as long as an application with {@code show-values} runs. */

@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.messaging;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.gossip.Gossip;
-import io.barrel.p2p.gossip.Topics;
-import io.barrel.p2p.messaging.Addresses;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
+import io.barrel.p2p.internal.client.gossip.Topics;
+import io.barrel.p2p.internal.protocol.rpc.MessageChecks;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.Roster;
@@ -63,7 +63,7 @@ public final class P2pTemplate {
             PayloadWriter writer,
             PayloadConverter converter,
             Duration timeout) {
-        Check.range("messaging.request-timeout", timeout, Duration.ofMillis(1), Messaging.MAX_TIMEOUT);
+        ConfigChecks.range("messaging.request-timeout", timeout, Duration.ofMillis(1), Messaging.MAX_TIMEOUT);
         this.gossip = gossip;
         this.messaging = messaging;
         this.roster = roster;
@@ -97,7 +97,7 @@ public final class P2pTemplate {
 
     /** As {@link #send}, after the commit of the calling thread's transaction: see {@link #publishAfterCommit}. */
     public CompletionStage<Void> sendAfterCommit(NodeId to, String address, @Nullable Object payload) {
-        Addresses.require(address);
+        MessageChecks.requireAddress(address);
         ByteBuffer copy = copy(payload);
         return transactions.afterCommit("send to " + address + " of " + to, () -> messaging.send(to, address, copy));
     }
@@ -128,7 +128,7 @@ public final class P2pTemplate {
      */
     public <T> CompletionStage<@Nullable T> request(
             NodeId to, String address, @Nullable Object payload, Class<T> reply, Duration timeout) {
-        return ask(to, address, payloads.of(payload), reply, timeout);
+        return sendRequest(to, address, payloads.of(payload), reply, timeout);
     }
 
     /** The same for a reply of a generic type: {@code new ParameterizedTypeReference<List<Price>>() {}}. */
@@ -138,7 +138,7 @@ public final class P2pTemplate {
             @Nullable Object payload,
             ParameterizedTypeReference<T> reply,
             Duration timeout) {
-        return ask(to, address, payloads.of(payload), reply.getType(), timeout);
+        return sendRequest(to, address, payloads.of(payload), reply.getType(), timeout);
     }
 
     /** As {@link #requestAll(String, Object, Class, Duration)}, but with the payloads of the replies. */
@@ -158,19 +158,19 @@ public final class P2pTemplate {
      */
     public <T> CompletionStage<List<MemberReply<T>>> requestAll(
             String address, @Nullable Object payload, Class<T> reply, Duration timeout) {
-        return askAll(address, payload, reply, timeout);
+        return sendRequests(address, payload, reply, timeout);
     }
 
     /** The same for replies of a generic type: {@code new ParameterizedTypeReference<List<Price>>() {}}. */
     public <T> CompletionStage<List<MemberReply<T>>> requestAll(
             String address, @Nullable Object payload, ParameterizedTypeReference<T> reply, Duration timeout) {
-        return askAll(address, payload, reply.getType(), timeout);
+        return sendRequests(address, payload, reply.getType(), timeout);
     }
 
-    private <T> CompletionStage<List<MemberReply<T>>> askAll(
+    private <T> CompletionStage<List<MemberReply<T>>> sendRequests(
             String address, @Nullable Object payload, Type reply, Duration timeout) {
-        Addresses.require(address);
-        Addresses.requireTimeout(timeout);
+        MessageChecks.requireAddress(address);
+        MessageChecks.requireTimeout(timeout);
         // A copy, because some members are asked later.
         ByteBuffer copy = copy(payload);
         List<NodeId> members = roster.members().stream()
@@ -181,12 +181,12 @@ public final class P2pTemplate {
                         address,
                         members,
                         timeout,
-                        (node, remaining) -> ask(node, address, copy.duplicate(), reply, remaining))
+                        (node, remaining) -> sendRequest(node, address, copy.duplicate(), reply, remaining))
                 .start();
     }
 
     @SuppressWarnings("unchecked") // a converter returns an instance of the type
-    private <T> CompletableFuture<@Nullable T> ask(
+    private <T> CompletableFuture<@Nullable T> sendRequest(
             NodeId to, String address, ByteBuffer payload, Type reply, Duration timeout) {
         return ReplyReader.from(
                 messaging.request(to, address, payload, Map.of(), timeout), bytes -> (T) payloads.read(bytes, reply));

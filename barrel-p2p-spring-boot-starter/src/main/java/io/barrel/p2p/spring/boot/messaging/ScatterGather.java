@@ -19,16 +19,16 @@ import java.util.function.BiFunction;
 final class ScatterGather<T> {
 
     /** Each request may need its own link, and its reply may have 1 MB. */
-    static final int AT_ONCE = 64;
+    static final int MAX_IN_FLIGHT = 64;
 
     private final String address;
     private final BiFunction<NodeId, Duration, CompletableFuture<T>> request;
     private final Duration timeout;
     private final long deadlineNanos;
     private final Queue<NodeId> left;
-    private final AtomicInteger unanswered;
+    private final AtomicInteger pending;
     private final AtomicInteger due = new AtomicInteger();
-    private final Map<NodeId, CompletableFuture<T>> underWay = new ConcurrentHashMap<>();
+    private final Map<NodeId, CompletableFuture<T>> inFlight = new ConcurrentHashMap<>();
     private final Queue<MemberReply<T>> replies = new ConcurrentLinkedQueue<>();
     private final CompletableFuture<List<MemberReply<T>>> result = new CompletableFuture<>();
 
@@ -48,7 +48,7 @@ final class ScatterGather<T> {
         this.timeout = timeout;
         this.deadlineNanos = System.nanoTime() + timeout.toNanos();
         this.left = new ConcurrentLinkedQueue<>(members);
-        this.unanswered = new AtomicInteger(members.size());
+        this.pending = new AtomicInteger(members.size());
     }
 
     /** Asks the members. Completes with the result of each, by name. */
@@ -60,44 +60,44 @@ final class ScatterGather<T> {
         result.whenComplete((all, failure) -> {
             if (result.isCancelled()) {
                 left.clear();
-                underWay.values().forEach(asked -> asked.cancel(true));
+                inFlight.values().forEach(asked -> asked.cancel(true));
             }
         });
-        for (int i = 0; i < AT_ONCE; i++) {
-            askNext();
+        for (int i = 0; i < MAX_IN_FLIGHT; i++) {
+            sendNext();
         }
         return result;
     }
 
     /** In a loop, rather than in the callback of the previous request: requests that fail at once could overflow the stack. */
-    private void askNext() {
+    private void sendNext() {
         if (due.getAndIncrement() > 0) {
             return;
         }
         do {
             NodeId node = left.poll();
             if (node != null) {
-                ask(node);
+                send(node);
             }
         } while (due.decrementAndGet() > 0);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback does not fail
-    private void ask(NodeId node) {
+    private void send(NodeId node) {
         CompletableFuture<T> asked = request(node);
-        underWay.put(node, asked);
+        inFlight.put(node, asked);
         if (result.isCancelled()) {
             asked.cancel(true);
         }
         asked.whenComplete((value, failure) -> {
-            underWay.remove(node, asked);
+            inFlight.remove(node, asked);
             replies.add(new MemberReply<>(node, value, failure));
-            if (unanswered.decrementAndGet() == 0) {
+            if (pending.decrementAndGet() == 0) {
                 result.complete(replies.stream()
                         .sorted(Comparator.comparing(MemberReply::node))
                         .toList());
             } else {
-                askNext();
+                sendNext();
             }
         });
     }

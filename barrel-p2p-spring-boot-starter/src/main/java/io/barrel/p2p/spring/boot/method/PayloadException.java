@@ -1,10 +1,10 @@
 package io.barrel.p2p.spring.boot.method;
 
+import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.messaging.CodedException;
 import io.barrel.p2p.messaging.RemoteErrorException;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
-import io.barrel.p2p.text.Redaction;
-import io.barrel.p2p.text.ShownText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public final class PayloadException extends Exception implements CodedException,
     }
 
     private PayloadException(@Nullable Throwable redacted, String message) {
-        super(ShownText.of(message + (redacted == null ? "" : ": " + redacted.getMessage())), redacted);
+        super(LogSafeText.of(message + (redacted == null ? "" : ": " + redacted.getMessage())), redacted);
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
+import io.barrel.p2p.internal.state.reminder.ReminderNames;
 import io.barrel.p2p.schedule.Cancelled;
 import io.barrel.p2p.schedule.Reminder;
-import io.barrel.p2p.schedule.ReminderNames;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
-import io.barrel.p2p.schedule.RemindersClient;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.internal.method.TypedPayloads;
 import io.barrel.p2p.spring.boot.internal.support.Transactions;

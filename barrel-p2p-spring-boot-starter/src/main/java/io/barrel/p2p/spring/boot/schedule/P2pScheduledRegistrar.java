@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.schedule;
 
-import io.barrel.p2p.claim.GroupNames;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.state.claim.GroupNames;
 import io.barrel.p2p.schedule.Schedules;
 import io.barrel.p2p.spring.boot.internal.lifecycle.ReplicatedStateUser;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;

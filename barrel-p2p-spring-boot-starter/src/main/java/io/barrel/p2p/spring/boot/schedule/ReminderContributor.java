@@ -56,7 +56,7 @@ final class ReminderContributor implements EndpointContributor {
         String name = call.required("reminder");
         String change = call.required("change");
         return whileRunning(node, () -> {
-            if (!carryOut(topic, name, change)) {
+            if (!apply(topic, name, change)) {
                 throw absent(
                         node,
                         "unknown_reminder",
@@ -75,7 +75,7 @@ final class ReminderContributor implements EndpointContributor {
         });
     }
 
-    private boolean carryOut(String topic, String name, String change) {
+    private boolean apply(String topic, String name, String change) {
         try {
             return switch (change) {
                 case "cancel" -> await(reminders.cancel(topic, name)) != Cancelled.NOT_FOUND;

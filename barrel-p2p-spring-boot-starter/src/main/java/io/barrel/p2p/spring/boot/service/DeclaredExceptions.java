@@ -1,13 +1,13 @@
 package io.barrel.p2p.spring.boot.service;
 
+import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.client.ErrorPayloadException;
 import io.barrel.p2p.messaging.RemoteErrorException;
-import io.barrel.p2p.messaging.ToldException;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import io.barrel.p2p.spring.boot.internal.method.ReplyReader;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import io.barrel.p2p.text.ShownText;
 import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -55,14 +55,14 @@ final class DeclaredExceptions {
         }
         try {
             ByteBuffer payload = write(failure);
-            if (payload.remaining() <= ToldException.MAX_PAYLOAD) {
-                return new ToldException(failure, payload);
+            if (payload.remaining() <= ErrorPayloadException.MAX_PAYLOAD) {
+                return new ErrorPayloadException(failure, payload);
             }
-            warnOfUnwritten(failure, "it has more than " + ToldException.MAX_PAYLOAD + " bytes");
+            warnOfUnwritten(failure, "it has more than " + ErrorPayloadException.MAX_PAYLOAD + " bytes");
         } catch (RuntimeException | Error e) {
             // The caller must get the failure in any case.
             Throwable reason = ConversionFailures.redact(e);
-            warnOfUnwritten(failure, ShownText.of(String.valueOf(reason.getMessage())));
+            warnOfUnwritten(failure, LogSafeText.of(String.valueOf(reason.getMessage())));
             logger.debug("Why it cannot be written", reason);
         }
         return failure;

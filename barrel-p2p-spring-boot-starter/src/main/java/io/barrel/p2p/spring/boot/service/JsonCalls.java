@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.service;
 
+import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.spring.boot.internal.method.JacksonPayloadConverter;
 import io.barrel.p2p.spring.boot.internal.support.ConversionFailures;
 import io.barrel.p2p.spring.boot.method.PayloadException;
-import io.barrel.p2p.text.Redaction;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

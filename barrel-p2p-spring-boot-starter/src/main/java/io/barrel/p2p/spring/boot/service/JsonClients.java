@@ -1,10 +1,10 @@
 package io.barrel.p2p.spring.boot.service;
 
-import io.barrel.p2p.error.Check;
-import io.barrel.p2p.error.DurationText;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
+import io.barrel.p2p.internal.base.error.DurationText;
+import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.service.InstanceChoice;
-import io.barrel.p2p.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.internal.method.UniqueBean;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
@@ -34,7 +34,7 @@ final class JsonClients implements P2pClients {
      * @throws io.barrel.p2p.error.InvalidConfigurationException if the timeout is out of bounds
      */
     JsonClients(ServiceRegistry services, Supplier<JsonMapper> mapper, Duration timeout) {
-        Check.range("service.timeout", timeout, MIN_TIMEOUT, Messaging.MAX_TIMEOUT);
+        ConfigChecks.range("service.timeout", timeout, MIN_TIMEOUT, Messaging.MAX_TIMEOUT);
         this.services = services;
         this.calls = SingletonSupplier.of(() -> new JsonCalls(mapper.get()));
         this.timeout = timeout;

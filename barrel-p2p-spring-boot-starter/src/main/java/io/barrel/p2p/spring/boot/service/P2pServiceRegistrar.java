@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.service;
 
 import io.barrel.p2p.event.Subscription;
-import io.barrel.p2p.service.LocalServices;
-import io.barrel.p2p.service.ServiceNames;
+import io.barrel.p2p.internal.client.service.LocalServices;
+import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.spring.boot.internal.lifecycle.Readiness;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
@@ -106,7 +106,7 @@ final class P2pServiceRegistrar extends BeanRegistrar {
     }
 
     @Override
-    protected void look(String bean, Class<?> type) {
+    protected void scan(String bean, Class<?> type) {
         Class<?> declared = ClassUtils.getUserClass(type);
         P2pService annotation = AnnotatedElementUtils.getMergedAnnotation(declared, P2pService.class);
         if (annotation == null) {

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
-import io.barrel.p2p.lock.Lease;
+import io.barrel.p2p.internal.client.lock.Lease;
 import java.util.Optional;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;

@@ -5,8 +5,8 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.await;
 import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.lock.Lease.Result;
-import io.barrel.p2p.lock.LockStatus;
+import io.barrel.p2p.internal.client.lock.Lease.Result;
+import io.barrel.p2p.internal.client.lock.LockStatus;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
@@ -21,7 +21,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 @RegisterReflectionForBinding(LockContributor.LocksDescriptor.class)
 final class LockContributor implements EndpointContributor {
 
-    private static final int MOST_SHOWN = 1_000;
+    private static final int MAX_SHOWN = 1_000;
 
     private final BarrelP2p node;
     private final OperationAudit audit;
@@ -45,7 +45,7 @@ final class LockContributor implements EndpointContributor {
         List<LockStatus> held = await(node.locks().held());
         return new LocksDescriptor(
                 held.stream()
-                        .limit(MOST_SHOWN)
+                        .limit(MAX_SHOWN)
                         .map(of -> new Held(of.name(), of.holder().value(), of.until(), of.released()))
                         .toList(),
                 held.size());

@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.shedlock;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.lock.Lease;
-import io.barrel.p2p.lock.Lease.Result;
-import io.barrel.p2p.lock.Locks;
+import io.barrel.p2p.internal.client.lock.Lease;
+import io.barrel.p2p.internal.client.lock.Lease.Result;
+import io.barrel.p2p.internal.client.lock.Locks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         try {
             if (open) {
                 awaitStart(name, caller);
-                lease = ask(configuration, task(name, caller));
+                lease = request(configuration, task(name, caller));
             }
             return lease == null ? Optional.empty() : held(lease.granted().get(), lease, configuration);
         } catch (InterruptedException e) {
@@ -99,10 +99,10 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
                     + " the lock in an ApplicationRunner or in a listener of ApplicationReadyEvent");
         }
         try {
-            started.get(Locks.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            started.get(Locks.DECISION_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new LockException(
-                    "Cannot lock " + name + ": the node has not started within " + Locks.PATIENCE.toSeconds()
+                    "Cannot lock " + name + ": the node has not started within " + Locks.DECISION_TIMEOUT.toSeconds()
                             + " s. Take the lock in an ApplicationRunner, or without Spring after BarrelP2p.start()",
                     e);
         }
@@ -115,7 +115,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
 
     /** Null if no more locks are allowed. */
     @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
-    private @Nullable Lease ask(LockConfiguration of, @Nullable String task) {
+    private @Nullable Lease request(LockConfiguration of, @Nullable String task) {
         synchronized (leases) {
             if (!open) {
                 return null;
@@ -130,7 +130,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
 
     private static void takeBack(@Nullable Lease lease) {
         if (lease != null) {
-            lease.takeBack();
+            lease.cancel();
         }
     }
 

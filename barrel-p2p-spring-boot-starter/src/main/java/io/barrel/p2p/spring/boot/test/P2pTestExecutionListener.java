@@ -23,7 +23,7 @@ final class P2pTestExecutionListener extends AbstractTestExecutionListener {
     public void afterTestMethod(TestContext testContext) {
         if (P2pTestContextCustomizerFactory.isP2pTest(testContext.getTestClass())
                 && testContext.hasApplicationContext()) {
-            Cluster.tidyUp(testContext.getApplicationContext());
+            Cluster.reset(testContext.getApplicationContext());
         }
     }
 
@@ -38,7 +38,7 @@ final class P2pTestExecutionListener extends AbstractTestExecutionListener {
             }
         }
 
-        static void tidyUp(ApplicationContext context) {
+        static void reset(ApplicationContext context) {
             TestCluster cluster = of(context);
             cluster.heal();
             List<TestNode> nodes = cluster.nodes();

@@ -25,7 +25,7 @@ class BodyLimitTests {
         MockHttpServletRequest request = new MockHttpServletRequest("POST", servlet);
         request.setServletPath(servlet);
         request.setPathInfo(info);
-        request.setContent(new byte[BodyLimit.MOST + 1]);
+        request.setContent(new byte[BodyLimit.MAX_BYTES + 1]);
         MockHttpServletResponse response = new MockHttpServletResponse();
         MockFilterChain chain = new MockFilterChain();
         new BodyLimit(() -> endpoint).doFilter(request, response, chain);

@@ -70,7 +70,7 @@ class TopologyCollectorTests {
                 .hasSize(40)
                 .allMatch(member -> member.reason().equals("timeout"));
         // The others would have been asked only once one of these had answered.
-        verify(mock.node, times(TopologyCollector.PARALLEL)).neighbours(any(), any());
+        verify(mock.node, times(TopologyCollector.MAX_CONCURRENCY)).neighbours(any(), any());
     }
 
     @Test
@@ -90,7 +90,7 @@ class TopologyCollectorTests {
         assertThat(found.nodes()).hasSize(1000);
         assertThat(found.unanswered()).isEmpty();
         assertThat(found.total()).isEqualTo(1100);
-        assertThat(most).hasValueLessThanOrEqualTo(TopologyCollector.PARALLEL);
+        assertThat(most).hasValueLessThanOrEqualTo(TopologyCollector.MAX_CONCURRENCY);
     }
 
     @Test

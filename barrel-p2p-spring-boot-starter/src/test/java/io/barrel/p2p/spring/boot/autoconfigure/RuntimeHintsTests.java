@@ -2,9 +2,9 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.QuicRuntime;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.cloud.CloudProperties;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;

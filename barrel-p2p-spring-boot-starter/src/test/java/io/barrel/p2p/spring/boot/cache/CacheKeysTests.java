@@ -3,9 +3,9 @@ package io.barrel.p2p.spring.boot.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.barrel.p2p.cache.Eviction;
-import io.barrel.p2p.cache.EvictionBus;
 import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import io.barrel.p2p.spring.boot.cache.CacheOptions.Settings;
 import java.math.BigDecimal;
 import java.net.URI;

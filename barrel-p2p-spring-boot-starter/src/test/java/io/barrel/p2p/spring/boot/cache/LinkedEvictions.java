@@ -1,11 +1,11 @@
 package io.barrel.p2p.spring.boot.cache;
 
-import io.barrel.p2p.cache.Eviction;
-import io.barrel.p2p.cache.EvictionBus;
 import io.barrel.p2p.cache.EvictionListener;
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -6,12 +6,12 @@ import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.error.NotRunning;
 import io.barrel.p2p.flag.FlagConfig;
 import io.barrel.p2p.flag.FlagRaised;
 import io.barrel.p2p.flag.Flags;
 import io.barrel.p2p.flag.FlagsClient;
 import io.barrel.p2p.flag.OnePartNode;
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.spring.boot.autoconfigure.FlagConfiguration;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;

@@ -80,7 +80,7 @@ class FailingHandlerTests {
             null          | java.io.IOException: null is not a java.lang.String
             nullBytes     | java.io.IOException: null is not a byte[]
             nullStage     | java.io.IOException: null is not a java.lang.String
-            unwritable    | io.barrel.p2p.text.Redaction$RedactedException: tools.jackson.databind.DatabindException at $.item
+            unwritable    | io.barrel.p2p.internal.base.text.Redaction$RedactedException: tools.jackson.databind.DatabindException at $.item
             """)
     void exceptionIsWhatTheRequestFailsWithAndIsLogged(String address, String failure, CapturedOutput output) {
         runner.withBean(Failing.class)

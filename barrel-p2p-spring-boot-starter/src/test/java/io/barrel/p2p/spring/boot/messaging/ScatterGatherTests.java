@@ -31,10 +31,10 @@ class ScatterGatherTests {
 
     @Test
     void onlySoManyAreAskedAtOnceAndAllInTheEnd() {
-        List<NodeId> members = members(ScatterGather.AT_ONCE + 10);
+        List<NodeId> members = members(ScatterGather.MAX_IN_FLIGHT + 10);
         CompletableFuture<List<MemberReply<String>>> replies =
                 new ScatterGather<>("stock", members, TIMEOUT, this::ask).start();
-        assertThat(asked).hasSize(ScatterGather.AT_ONCE);
+        assertThat(asked).hasSize(ScatterGather.MAX_IN_FLIGHT);
 
         for (NodeId node : members) {
             assertThat(replies).isNotDone();
@@ -75,11 +75,11 @@ class ScatterGatherTests {
     @Test
     void cancellingEndsTheRequestsAndAsksNobodyElse() {
         CompletableFuture<List<MemberReply<String>>> replies =
-                new ScatterGather<>("stock", members(ScatterGather.AT_ONCE + 1), TIMEOUT, this::ask).start();
+                new ScatterGather<>("stock", members(ScatterGather.MAX_IN_FLIGHT + 1), TIMEOUT, this::ask).start();
 
         replies.cancel(true);
 
-        assertThat(asked).hasSize(ScatterGather.AT_ONCE);
+        assertThat(asked).hasSize(ScatterGather.MAX_IN_FLIGHT);
         assertThat(asked.values()).allMatch(CompletableFuture::isCancelled);
     }
 

@@ -8,10 +8,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.client.lock.Lease;
+import io.barrel.p2p.internal.client.lock.LockStatus;
+import io.barrel.p2p.internal.client.lock.Locks;
 import io.barrel.p2p.leader.Candidacy;
-import io.barrel.p2p.lock.Lease;
-import io.barrel.p2p.lock.LockStatus;
-import io.barrel.p2p.lock.Locks;
 import io.barrel.p2p.scope.NameConflict;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.test.TestNode;

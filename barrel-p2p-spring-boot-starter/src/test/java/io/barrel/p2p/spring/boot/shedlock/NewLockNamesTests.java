@@ -3,7 +3,7 @@ package io.barrel.p2p.spring.boot.shedlock;
 import static io.barrel.p2p.spring.boot.shedlock.LockCluster.LONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.lock.Lease;
+import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;

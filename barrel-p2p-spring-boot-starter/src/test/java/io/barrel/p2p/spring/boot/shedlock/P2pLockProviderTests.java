@@ -15,7 +15,7 @@ import static org.mockito.Mockito.RETURNS_MOCKS;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 
-import io.barrel.p2p.lock.Lease;
+import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.test.TestNode;
 import java.time.Duration;
@@ -219,7 +219,7 @@ class P2pLockProviderTests {
         cluster.assertFree(b);
         Lease lease = b.p2p().locks().acquire(JOB, LONG, LONG, null);
 
-        lease.takeBack();
+        lease.cancel();
 
         cluster.advance(ofSeconds(1));
         cluster.assertFree(c);

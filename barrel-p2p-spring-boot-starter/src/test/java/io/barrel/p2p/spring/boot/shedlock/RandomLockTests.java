@@ -3,8 +3,8 @@ package io.barrel.p2p.spring.boot.shedlock;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.lock.Lease;
-import io.barrel.p2p.lock.Lease.Result;
+import io.barrel.p2p.internal.client.lock.Lease;
+import io.barrel.p2p.internal.client.lock.Lease.Result;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
 import java.util.ArrayList;

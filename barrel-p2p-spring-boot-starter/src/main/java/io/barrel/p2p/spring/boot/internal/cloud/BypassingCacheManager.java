@@ -34,13 +34,13 @@ public final class BypassingCacheManager implements LoadBalancerCacheManager {
     /** A cache that does not store lists of instances of this cluster. */
     private record Instances(Cache cache) implements Cache {
 
-        private static boolean isOwn(@Nullable Object value) {
+        private static boolean isClusterInstance(@Nullable Object value) {
             return value instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof P2pServiceInstance;
         }
 
         @Override
         public void put(Object key, @Nullable Object value) {
-            if (!isOwn(value)) {
+            if (!isClusterInstance(value)) {
                 cache.put(key, value);
             }
         }

@@ -32,7 +32,7 @@ public final class UnreachableInstances
     static final long AVOIDED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** More than usually fail at once. Beyond this number the failures recorded so far are forgotten. */
-    private static final int MOST = 1_024;
+    private static final int MAX_ENTRIES = 1_024;
 
     private final Supplier<Roster> roster;
     private final LongSupplier nanos;
@@ -84,7 +84,7 @@ public final class UnreachableInstances
         if (completion.status() == CompletionContext.Status.SUCCESS) {
             failedAt.remove(instance.getNode());
         } else if (isNotConnected(completion.getThrowable())) {
-            if (failedAt.size() >= MOST) {
+            if (failedAt.size() >= MAX_ENTRIES) {
                 failedAt.clear();
             }
             failedAt.put(instance.getNode(), nanos.getAsLong());

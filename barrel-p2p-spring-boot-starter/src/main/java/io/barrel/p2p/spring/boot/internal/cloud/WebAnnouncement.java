@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
-import io.barrel.p2p.error.Check;
 import io.barrel.p2p.error.InvalidConfigurationException;
-import io.barrel.p2p.service.ServiceNames;
+import io.barrel.p2p.internal.base.error.ConfigChecks;
+import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.net.URI;
@@ -42,7 +42,7 @@ public record WebAnnouncement(
      * @throws InvalidConfigurationException if it is out of bounds
      */
     public WebAnnouncement {
-        Check.range("cloud.shutdown-delay", shutdownDelay, Duration.ZERO, MAX_DELAY);
+        ConfigChecks.range("cloud.shutdown-delay", shutdownDelay, Duration.ZERO, MAX_DELAY);
         metadata = Map.copyOf(metadata);
     }
 

@@ -1,9 +1,9 @@
 package io.barrel.p2p.spring.boot.internal.cloud;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.concurrent.DelayScheduler;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.service.ServiceRegistry;

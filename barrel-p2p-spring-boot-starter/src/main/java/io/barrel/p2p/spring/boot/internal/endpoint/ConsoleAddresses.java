@@ -22,7 +22,7 @@ public final class ConsoleAddresses {
     /** The key in the metadata. Its value is a URL; without a host, as in {@code http://:8080/actuator/p2p}, the node's own is used. */
     public static final String KEY = "console";
 
-    private static final int LONGEST = 500;
+    private static final int MAX_LENGTH = 500;
     private static final Pattern ADDRESS = Pattern.compile(
             "(https?://)([A-Za-z0-9._-]*|\\[[0-9A-Fa-f:.]+])((?::[0-9]{1,5})?(?:/[A-Za-z0-9._~%/-]*)?)");
 
@@ -64,9 +64,9 @@ public final class ConsoleAddresses {
         if (member.status() == MemberStatus.DEAD || member.status() == MemberStatus.LEFT) {
             return null;
         }
-        String told = member.metadata().get(KEY);
-        if (told == null && web != null && web.containsKey("management.context-path")) {
-            told = "%s://%s:%s%s/%s"
+        String advertised = member.metadata().get(KEY);
+        if (advertised == null && web != null && web.containsKey("management.context-path")) {
+            advertised = "%s://%s:%s%s/%s"
                     .formatted(
                             web.getOrDefault("management.scheme", web.getOrDefault("scheme", "http")),
                             web.getOrDefault("management.address", inUrl(web.getOrDefault("host", ""))),
@@ -74,12 +74,14 @@ public final class ConsoleAddresses {
                             web.get("management.context-path"),
                             endpointPath);
         }
-        return told == null ? null : address(told, inUrl(member.address().host()));
+        return advertised == null
+                ? null
+                : address(advertised, inUrl(member.address().host()));
     }
 
-    private static @Nullable String address(String told, String host) {
-        Matcher parts = ADDRESS.matcher(told);
-        if (told.length() > LONGEST || !parts.matches()) {
+    private static @Nullable String address(String advertised, String host) {
+        Matcher parts = ADDRESS.matcher(advertised);
+        if (advertised.length() > MAX_LENGTH || !parts.matches()) {
             return null;
         }
         return parts.group(1) + (parts.group(2).isEmpty() ? host : parts.group(2)) + parts.group(3);

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public final class NodeCalls {
 
     /** Longer than the node's own limit for a join, so that no caller waits forever. */
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private NodeCalls() {}
 
@@ -34,12 +34,12 @@ public final class NodeCalls {
     /** Waits for a stage, for 60 s at most, and returns its result. */
     public static <T> T await(CompletionStage<T> stage) {
         try {
-            return stage.toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return stage.toCompletableFuture().get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw P2pOperationException.of(e.getCause() == null ? e : e.getCause());
         } catch (TimeoutException e) {
             throw P2pOperationException.unavailable(
-                    "timeout", "The node did not finish within " + PATIENCE.toSeconds() + " s; it goes on trying.");
+                    "timeout", "The node did not finish within " + TIMEOUT.toSeconds() + " s; it goes on trying.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw P2pOperationException.unavailable("interrupted", "The application is stopping.");

@@ -11,10 +11,10 @@ import org.springframework.context.ApplicationEventPublisher;
 /** Publishes audit events for operations of the endpoint and for other events of capabilities. Any thread. */
 public final class OperationAudit {
 
-    private static final String NOBODY = "anonymous";
+    private static final String ANONYMOUS = "anonymous";
 
     private final ApplicationEventPublisher publisher;
-    private final ThreadLocal<String> caller = ThreadLocal.withInitial(() -> NOBODY);
+    private final ThreadLocal<String> caller = ThreadLocal.withInitial(() -> ANONYMOUS);
 
     /** Creates an audit that publishes its events through the given publisher. */
     public OperationAudit(ApplicationEventPublisher publisher) {
@@ -23,7 +23,7 @@ public final class OperationAudit {
 
     /** Does the work of a caller. Until it returns, {@link #record(String, Map)} publishes under the caller's name. */
     public <T> T by(@Nullable Principal principal, Supplier<T> work) {
-        caller.set(principal == null ? NOBODY : principal.getName());
+        caller.set(principal == null ? ANONYMOUS : principal.getName());
         try {
             return work.get();
         } finally {
@@ -43,6 +43,6 @@ public final class OperationAudit {
      */
     public void record(@Nullable String principal, String type, Map<String, ? extends @Nullable Object> data) {
         publisher.publishEvent(
-                new AuditApplicationEvent(principal == null ? NOBODY : principal, type, new LinkedHashMap<>(data)));
+                new AuditApplicationEvent(principal == null ? ANONYMOUS : principal, type, new LinkedHashMap<>(data)));
     }
 }

@@ -1,11 +1,11 @@
 package io.barrel.p2p.spring.boot.internal.endpoint;
 
 import io.barrel.p2p.backup.BackupException;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.membership.JoinException;
 import io.barrel.p2p.path.MigrationException;
 import io.barrel.p2p.security.TrustStoreFullException;
 import io.barrel.p2p.store.StoreException;
-import io.barrel.p2p.text.ShownText;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;
@@ -108,6 +108,6 @@ public final class P2pOperationException extends RuntimeException {
 
     /** Text that a caller sent, cut to a bounded length and put on one line. */
     public static String shown(String text) {
-        return ShownText.of(text, SHOWN);
+        return LogSafeText.of(text, SHOWN);
     }
 }

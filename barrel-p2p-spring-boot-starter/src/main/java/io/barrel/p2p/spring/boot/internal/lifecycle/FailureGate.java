@@ -2,8 +2,8 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.NodeFailure;
-import io.barrel.p2p.error.LinkageProblem;
 import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.base.error.LinkageProblem;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

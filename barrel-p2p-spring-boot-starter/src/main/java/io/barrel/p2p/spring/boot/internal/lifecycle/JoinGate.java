@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.concurrent.JoinableThreads;
 import io.barrel.p2p.engine.NodeInfo;
+import io.barrel.p2p.internal.base.concurrent.JoinableThreads;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;

@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.messaging;
 
-import io.barrel.p2p.loop.Handling;
-import io.barrel.p2p.messaging.Delivery;
+import io.barrel.p2p.internal.protocol.rpc.Delivery;
+import io.barrel.p2p.internal.runtime.loop.HandlerContext;
 import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 
@@ -21,16 +21,16 @@ public final class HandlingAccessor implements ThreadLocalAccessor<Delivery> {
 
     @Override
     public @Nullable Delivery getValue() {
-        return Handling.current();
+        return HandlerContext.current();
     }
 
     @Override
     public void setValue(Delivery value) {
-        Handling.set(value);
+        HandlerContext.set(value);
     }
 
     @Override
     public void setValue() {
-        Handling.set(null);
+        HandlerContext.set(null);
     }
 }

@@ -22,11 +22,11 @@ final class ListenerMethod implements GossipListener {
     private static final Logger logger = LoggerFactory.getLogger(P2pListener.class);
 
     private final BeanMethod<Broadcast> method;
-    private final List<BeanMethod<Lagged>> told;
+    private final List<BeanMethod<Lagged>> laggedMethods;
 
-    ListenerMethod(BeanMethod<Broadcast> method, List<BeanMethod<Lagged>> told) {
+    ListenerMethod(BeanMethod<Broadcast> method, List<BeanMethod<Lagged>> laggedMethods) {
         this.method = method;
-        this.told = told;
+        this.laggedMethods = laggedMethods;
     }
 
     String name() {
@@ -52,7 +52,7 @@ final class ListenerMethod implements GossipListener {
     /** As {@link #take(Broadcast)}, with the first failure of several methods. */
     @Nullable
     Throwable take(Lagged lagged) {
-        List<Throwable> failures = told.stream()
+        List<Throwable> failures = laggedMethods.stream()
                 .map(listener -> call(listener, lagged, lagged.topic(), ""))
                 .filter(Objects::nonNull)
                 .toList();

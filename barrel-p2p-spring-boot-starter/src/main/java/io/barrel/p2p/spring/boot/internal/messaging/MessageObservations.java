@@ -2,7 +2,7 @@ package io.barrel.p2p.spring.boot.internal.messaging;
 
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.Lagged;
-import io.barrel.p2p.messaging.Addresses;
+import io.barrel.p2p.internal.protocol.rpc.MessageChecks;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.MessagingException;
@@ -106,7 +106,7 @@ final class MessageObservations {
         Map<String, String> larger = new HashMap<>(carrier);
         larger.put(key, value);
         try {
-            Addresses.requireContext(larger);
+            MessageChecks.requireContext(larger);
         } catch (IllegalArgumentException e) {
             return;
         }

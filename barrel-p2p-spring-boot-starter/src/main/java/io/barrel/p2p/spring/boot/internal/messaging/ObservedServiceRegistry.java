@@ -1,11 +1,11 @@
 package io.barrel.p2p.spring.boot.internal.messaging;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.client.service.LocalServices;
+import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.service.InstanceChoice;
-import io.barrel.p2p.service.LocalServices;
 import io.barrel.p2p.service.ServiceInstance;
-import io.barrel.p2p.service.ServiceNames;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.nio.ByteBuffer;

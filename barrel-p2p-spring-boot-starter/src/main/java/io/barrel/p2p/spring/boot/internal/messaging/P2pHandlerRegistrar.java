@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.messaging;
 
-import io.barrel.p2p.messaging.Addresses;
+import io.barrel.p2p.internal.protocol.rpc.MessageChecks;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
@@ -58,7 +58,7 @@ public final class P2pHandlerRegistrar extends MethodRegistrar<P2pHandler> {
         ReplyWriters replies = new ReplyWriters(writer);
         methods.forEach((method, annotation) -> {
             String address =
-                    method.resolve("address", annotation.address(), Addresses::requireUserAddress, ADDRESS_REMEDY);
+                    method.resolve("address", annotation.address(), MessageChecks::requireUserAddress, ADDRESS_REMEDY);
             ReplyWriter reply = replies.of(method);
             HandlerMethod handler = new HandlerMethod(method.bind(arguments.of(method)), reply, annotation.ordered());
             HandlerMethod other = handlers.putIfAbsent(address, handler);

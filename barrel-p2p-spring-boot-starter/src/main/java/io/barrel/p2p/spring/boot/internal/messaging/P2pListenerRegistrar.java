@@ -3,7 +3,7 @@ package io.barrel.p2p.spring.boot.internal.messaging;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.Gossip;
 import io.barrel.p2p.gossip.Lagged;
-import io.barrel.p2p.gossip.Topics;
+import io.barrel.p2p.internal.client.gossip.Topics;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.internal.method.MethodArguments;

@@ -106,7 +106,7 @@ final class ArgumentValidation {
         try {
             failures = failures(behind(bean), arguments);
         } catch (RuntimeException e) {
-            if (isWrongInTheCode(e)) {
+            if (isDeclarationError(e)) {
                 warn(e);
                 return;
             }
@@ -122,7 +122,7 @@ final class ArgumentValidation {
         try {
             return failures(first, target, arguments);
         } catch (RuntimeException e) {
-            Validators second = isWrongInTheCode(e) ? merging.get().orElse(first) : first;
+            Validators second = isDeclarationError(e) ? merging.get().orElse(first) : first;
             if (second.equals(first)) {
                 throw e;
             }
@@ -148,7 +148,7 @@ final class ArgumentValidation {
     }
 
     /** Whether the declared constraints contradict each other or do not fit their types, which does not depend on the payload. */
-    private static boolean isWrongInTheCode(RuntimeException failure) {
+    private static boolean isDeclarationError(RuntimeException failure) {
         String type = failure.getClass().getName();
         return type.startsWith("jakarta.validation.") && !type.equals("jakarta.validation.ValidationException");
     }

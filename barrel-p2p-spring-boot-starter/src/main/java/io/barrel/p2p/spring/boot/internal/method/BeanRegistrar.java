@@ -33,7 +33,7 @@ public abstract class BeanRegistrar
     private final List<Subscription> subscriptions = new ArrayList<>();
     private volatile boolean running;
     private boolean added;
-    private Set<String> leftOut = Set.of();
+    private Set<String> skipped = Set.of();
 
     /**
      * Creates a registrar.
@@ -56,7 +56,7 @@ public abstract class BeanRegistrar
      * @param type its class behind its proxies
      * @throws InvalidMethodException if the bean or one of its methods does not fit the annotation
      */
-    protected abstract void look(String bean, Class<?> type);
+    protected abstract void scan(String bean, Class<?> type);
 
     /** What the beans offer. */
     protected abstract List<Registration> registrations();
@@ -65,17 +65,17 @@ public abstract class BeanRegistrar
     protected abstract BeanRegistrar of(ConfigurableApplicationContext child);
 
     /** Makes this the registrar of a child context without auto-configuration. The child must start even if some annotations have no effect in it. */
-    void leaveOut(Set<String> names) {
+    void skip(Set<String> names) {
         added = true;
-        leftOut = names;
+        skipped = names;
     }
 
     /** Checks all beans. Throws {@link InvalidMethodException} if one does not fit its annotation. */
     @Override
     public void afterSingletonsInstantiated() {
         new AnnotatedBeans(beans, annotation).forEachCandidate((bean, type) -> {
-            if (!leftOut.contains(bean)) {
-                look(bean, type);
+            if (!skipped.contains(bean)) {
+                scan(bean, type);
             }
         });
         if (!added) {

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
-import io.barrel.p2p.text.Redaction;
+import io.barrel.p2p.internal.base.text.Redaction;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;

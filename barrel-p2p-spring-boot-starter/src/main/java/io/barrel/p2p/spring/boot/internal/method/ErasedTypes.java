@@ -29,7 +29,7 @@ final class ErasedTypes {
     }
 
     /** The same mapper, but objects of a type with subtypes always include their subtype. */
-    static JsonMapper toldBy(JsonMapper mapper) {
+    static JsonMapper withTypeInfo(JsonMapper mapper) {
         return mapper.rebuild()
                 .addModule(new SimpleModule("barrel-p2p-erased-types").setSerializerModifier(new Telling()))
                 .build();

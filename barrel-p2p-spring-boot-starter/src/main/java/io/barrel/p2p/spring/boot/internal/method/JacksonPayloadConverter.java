@@ -23,16 +23,16 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JacksonPayloadConverter implements PayloadConverter, PayloadWriter {
 
     private final JsonMapper mapper;
-    private final SingletonSupplier<JsonMapper> leavingOut;
-    private final SingletonSupplier<JsonMapper> tellingSubtypes;
+    private final SingletonSupplier<JsonMapper> lenientMapper;
+    private final SingletonSupplier<JsonMapper> typeInfoMapper;
     private final Map<Type, JsonPayloadReader> readers = new ConcurrentHashMap<>();
     private final Map<Type, ObjectWriter> writers = new ConcurrentHashMap<>();
 
     /** Creates a converter that uses the given mapper. */
     public JacksonPayloadConverter(JsonMapper mapper) {
         this.mapper = mapper;
-        this.leavingOut = SingletonSupplier.of(() -> UnknownValues.leftOutBy(mapper));
-        this.tellingSubtypes = SingletonSupplier.of(() -> ErasedTypes.toldBy(mapper));
+        this.lenientMapper = SingletonSupplier.of(() -> UnknownValues.leftOutBy(mapper));
+        this.typeInfoMapper = SingletonSupplier.of(() -> ErasedTypes.withTypeInfo(mapper));
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private JsonPayloadReader reader(Type type) {
-        return new JsonPayloadReader(mapper, leavingOut, mapper.constructType(type));
+        return new JsonPayloadReader(mapper, lenientMapper, mapper.constructType(type));
     }
 
     /**
@@ -69,7 +69,7 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private ObjectWriter writer(Type type) {
-        JsonMapper telling = ErasedTypes.isErased(type) ? tellingSubtypes.obtain() : mapper;
+        JsonMapper telling = ErasedTypes.isErased(type) ? typeInfoMapper.obtain() : mapper;
         JavaType declared = mapper.constructType(type);
         ObjectWriter writer = (declared.isContainerType() ? telling.writerFor(declared) : telling.writer())
                 .withFeatures(JsonWriteFeature.QUOTE_PROPERTY_NAMES, JsonWriteFeature.WRITE_NAN_AS_STRINGS);

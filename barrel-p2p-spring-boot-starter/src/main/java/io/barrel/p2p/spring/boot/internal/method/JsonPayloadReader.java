@@ -25,7 +25,7 @@ final class JsonPayloadReader {
             LoggerFactory.getLogger("io.barrel.p2p.spring.boot.method.JacksonPayloadConverter");
 
     private final ObjectReader reader;
-    private final Supplier<ObjectReader> leavingOut;
+    private final Supplier<ObjectReader> lenient;
 
     /** Payloads are wrapped in the name of the value's class, which may be a subclass of the type or its wrapper class. */
     private final boolean anyRootName;
@@ -33,13 +33,12 @@ final class JsonPayloadReader {
     /**
      * Creates a reader.
      *
-     * @param leavingOut a mapper that leaves out unknown values, resolved when it is needed
+     * @param lenient a mapper that leaves out unknown values, resolved when it is needed
      */
-    JsonPayloadReader(JsonMapper mapper, Supplier<JsonMapper> leavingOut, JavaType type) {
+    JsonPayloadReader(JsonMapper mapper, Supplier<JsonMapper> lenient, JavaType type) {
         this.reader = growing(mapper, type);
         this.anyRootName = expectsRootNames(mapper) && (type.isPrimitive() || !type.isFinal());
-        this.leavingOut =
-                type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> growing(leavingOut.get(), type));
+        this.lenient = type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> growing(lenient.get(), type));
     }
 
     /**
@@ -74,7 +73,7 @@ final class JsonPayloadReader {
         try {
             return read(reader, payload);
         } catch (DatabindException e) {
-            Object value = readLeavingOut(payload, e);
+            Object value = readLeniently(payload, e);
             if (value == null) {
                 throw e;
             }
@@ -97,13 +96,13 @@ final class JsonPayloadReader {
         try {
             return read(reader, payload);
         } catch (DatabindException e) {
-            return readLeavingOut(payload, e);
+            return readLeniently(payload, e);
         }
     }
 
-    private @Nullable Object readLeavingOut(ByteBuffer payload, DatabindException before) {
+    private @Nullable Object readLeniently(ByteBuffer payload, DatabindException before) {
         try {
-            return read(leavingOut.get(), payload);
+            return read(lenient.get(), payload);
         } catch (DatabindException e) {
             if (e instanceof ValueInstantiationException || e.getPathReference().equals(before.getPathReference())) {
                 // The type does not allow leaving out the unknown value. The first exception names it.

@@ -46,7 +46,7 @@ public abstract class MethodRegistrar<A extends Annotation> extends BeanRegistra
     protected abstract void found(Map<AnnotatedMethod, A> methods);
 
     @Override
-    protected final void look(String bean, Class<?> type) {
+    protected final void scan(String bean, Class<?> type) {
         Map<AnnotatedMethod, A> methods = new LinkedHashMap<>();
         annotated(bean, type)
                 .forEach((method, found) ->

@@ -62,7 +62,7 @@ final class RelatedContexts {
         warn(ofParents, "they are in " + child.getDisplayName() + " and in its parent, where they are called");
 
         BeanRegistrar added = registrar.of(child);
-        added.leaveOut(ofParents);
+        added.skip(ofParents);
         added.afterSingletonsInstantiated();
         String name = registrar.getClass().getName();
         below.registerSingleton(name, added);

@@ -1,6 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
-import io.barrel.p2p.text.Redaction;
+import io.barrel.p2p.internal.base.text.Redaction;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

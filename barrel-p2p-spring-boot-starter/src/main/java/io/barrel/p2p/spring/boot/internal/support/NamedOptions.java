@@ -1,8 +1,8 @@
 package io.barrel.p2p.spring.boot.internal.support;
 
-import io.barrel.p2p.concurrent.DelayScheduler;
+import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.spring.boot.internal.support.OptionProperty.Match;
-import io.barrel.p2p.text.ShownText;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -183,7 +183,7 @@ public final class NamedOptions<T extends Record>
     }
 
     private String ambiguity(OptionProperty variable, List<String> names, String outcome) {
-        return ShownText.of(
+        return LogSafeText.of(
                 "fits more than one %s, %s, and %s. Set %s in a file, an argument or SPRING_APPLICATION_JSON instead"
                         .formatted(kind, names, outcome, key("<name>", variable)));
     }
@@ -243,9 +243,9 @@ public final class NamedOptions<T extends Record>
                 log.atWarn()
                         .log(
                                 "{} has no effect so far: no {} with that name is in use. {} ({})",
-                                ShownText.of(property.key()),
+                                LogSafeText.of(property.key()),
                                 kind,
-                                similar.map(name -> ShownText.of(
+                                similar.map(name -> LogSafeText.of(
                                                 "If '" + name + "' is meant, write " + key(name, property)))
                                         .orElse("It applies if one is used later; otherwise write "
                                                 + key("<name>", property) + " with the name as in the code"),
@@ -260,7 +260,7 @@ public final class NamedOptions<T extends Record>
             log.atWarn()
                     .log(
                             "{} has no effect: it does not end with an option of a {}, which are {}{} ({})",
-                            ShownText.of(property.key()),
+                            LogSafeText.of(property.key()),
                             kind,
                             String.join(", ", options),
                             property.value().toString().contains("=")
@@ -272,7 +272,7 @@ public final class NamedOptions<T extends Record>
 
     private void warnOfAmbiguous(OptionProperty variable, String problem) {
         if (warned.add("ambiguous " + variable.key())) {
-            log.atWarn().log("The environment variable {} {}", ShownText.of(variable.key()), problem);
+            log.atWarn().log("The environment variable {} {}", LogSafeText.of(variable.key()), problem);
         }
     }
 }

@@ -1,5 +1,0 @@
-/** Hybrid logical time. */
-@NullMarked
-package io.barrel.p2p.clock;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,30 @@
+package io.barrel.p2p.internal.base.clock;
+
+/** A timestamp is too far ahead of this node's wall clock to be observed; either clock is wrong. */
+public final class ClockSkewException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    private final long timestamp;
+    private final long aheadMillis;
+
+    ClockSkewException(long timestamp, long aheadMillis, long maxSkewMillis) {
+        super(
+                timestamp < 0
+                        ? "not a stamp: " + timestamp
+                        : "stamp " + timestamp + " is " + aheadMillis + " ms ahead of this node's clock, more than the "
+                                + maxSkewMillis + " ms of max-clock-skew: check both clocks");
+        this.timestamp = timestamp;
+        this.aheadMillis = aheadMillis;
+    }
+
+    /** The refused timestamp. */
+    public long timestamp() {
+        return timestamp;
+    }
+
+    /** How far it is ahead of the wall clock; meaningless for a negative timestamp. */
+    public long aheadMillis() {
+        return aheadMillis;
+    }
+}

@@ -1,0 +1,5 @@
+/** Hybrid logical clock and the detection of clock skew. */
+@NullMarked
+package io.barrel.p2p.internal.base.clock;
+
+import org.jspecify.annotations.NullMarked;

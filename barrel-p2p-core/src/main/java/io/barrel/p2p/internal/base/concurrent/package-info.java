@@ -1,0 +1,5 @@
+/** Threads that can be joined, so that none outlives its node. */
+@NullMarked
+package io.barrel.p2p.internal.base.concurrent;
+
+import org.jspecify.annotations.NullMarked;

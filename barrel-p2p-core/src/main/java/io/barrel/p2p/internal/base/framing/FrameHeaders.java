@@ -1,0 +1,36 @@
+package io.barrel.p2p.internal.base.framing;
+
+import io.barrel.p2p.wire.MalformedInputException;
+import java.nio.ByteBuffer;
+
+/**
+ * The header of frames that carry a payload after it: {@code headerLength:2}, then the header. Stateless; any thread.
+ */
+public final class FrameHeaders {
+
+    private static final int PREFIX = 2;
+
+    private FrameHeaders() {}
+
+    /**
+     * Takes the header from the front of a frame; what remains is the payload.
+     *
+     * @param what whose header it is, such as "a gossip header"
+     * @param max the largest, in bytes
+     * @return its bytes, shared with the frame
+     * @throws MalformedInputException if it is larger or cut off
+     */
+    public static ByteBuffer read(ByteBuffer frame, String what, int max) {
+        if (frame.remaining() < PREFIX) {
+            throw new MalformedInputException(what + " must follow its length of " + PREFIX + " bytes");
+        }
+        int length = Short.toUnsignedInt(frame.getShort());
+        Bounds.atMost("bytes of " + what, length, max);
+        if (frame.remaining() < length) {
+            throw new MalformedInputException(what + " of " + length + " bytes is cut off");
+        }
+        ByteBuffer header = frame.slice(frame.position(), length);
+        frame.position(frame.position() + length);
+        return header;
+    }
+}

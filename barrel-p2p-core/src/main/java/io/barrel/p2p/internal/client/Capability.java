@@ -1,0 +1,45 @@
+package io.barrel.p2p.internal.client;
+
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The life cycle of something that a node offers to the application, such as elections, jobs or maps. A capability is created
+ * once and keeps what the application has registered while the node stops and starts again.
+ *
+ * <p>The methods are declared in the order of their calls, and do nothing by default. Unless noted, they are called by the
+ * thread that starts or stops the node.
+ */
+public interface Capability {
+
+    /** Registers the handlers of its reserved addresses. Called once, when the node is created. */
+    default void registerHandlers(HandlerRegistry handlers) {}
+
+    /** Registers its meters. Any thread. A capability is no {@code MeterBinder}: Spring Boot would bind its bean a second time. */
+    default void bindTo(MeterRegistry registry) {}
+
+    /** The node has started. Its replicas know nothing of what the application has registered. */
+    default void onStarted() {}
+
+    /** A replica has a notice, which may be for another capability. On the loop, possibly before {@link #onStarted}; must not block. */
+    default void onNotice(StateNotice notice) {}
+
+    /**
+     * The node is about to leave the cluster and stop.
+     *
+     * @return completes when other nodes may take over; the node waits only briefly for it
+     */
+    default CompletableFuture<Void> onLeaving() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** The loop has ended and the grace period of callbacks is over. Those that still run are interrupted next. */
+    default void onGraceExpired() {}
+
+    /** The engine is closed, but the node still counts as running. */
+    default void onClosed() {}
+
+    /** The node has stopped. */
+    default void onStopped() {}
+}

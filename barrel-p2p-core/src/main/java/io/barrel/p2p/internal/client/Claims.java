@@ -1,0 +1,327 @@
+package io.barrel.p2p.internal.client;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.state.claim.CallbackKind;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.FitnessCheckRequested;
+import io.barrel.p2p.internal.state.claim.GroupView;
+import io.barrel.p2p.internal.state.claim.HeldElsewhere;
+import io.barrel.p2p.internal.state.claim.MoveCancelled;
+import io.barrel.p2p.internal.state.claim.SeatListener;
+import io.barrel.p2p.internal.state.claim.SeatNotice;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread-safe facade for the groups in which this node takes part; elections, shards and schedules use it. Groups
+ * stay joined across restarts of the node. Any thread.
+ */
+public final class Claims implements Capability {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.claim.Claims");
+
+    /** Fitness checks of one group that may block at once. One that hangs for good does not prevent the next. */
+    private static final int MAX_CHECKS = 4;
+
+    private final Supplier<Optional<? extends ClaimPort>> running;
+    private final Map<String, Joined> joined = new ConcurrentHashMap<>();
+    private volatile Function<CallbackKind, @Nullable Executor> executors = kind -> null;
+    private volatile @Nullable RunningNode live;
+
+    /** A running node, and the groups that it knows. */
+    private record RunningNode(ClaimPort node, ClaimView view) {}
+
+    /** A group in which this node takes part; {@code checks} counts the fitness checks that have not returned. */
+    private record Joined(
+            ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener, AtomicInteger checks) {}
+
+    /** Creates an object that takes part in no group yet. */
+    public Claims(Supplier<Optional<? extends ClaimPort>> running) {
+        this.running = running;
+    }
+
+    /**
+     * Takes part in a group, now or when the node starts.
+     *
+     * @param fit whether the application can do the work, asked every few seconds; null if it always can
+     */
+    public void join(String group, ClaimOptions options, @Nullable BooleanSupplier fit, SeatListener listener) {
+        Joined of = new Joined(options, fit, listener, new AtomicInteger());
+        joined.put(group, of);
+        enter(group, of);
+    }
+
+    private void enter(String group, Joined of) {
+        submit(new ClaimCommand.Enter(group, of.options(), of.fit() != null));
+    }
+
+    /** Leaves a group, and does not enter it again when the node restarts. */
+    public CompletableFuture<Void> quit(String group) {
+        joined.remove(group);
+        return pause(group);
+    }
+
+    /** As {@link #quit(String)}, unless the group was joined again with another listener. */
+    public CompletableFuture<Void> quit(String group, SeatListener listener) {
+        Joined of = joined.get(group);
+        return of != null && of.listener().equals(listener) && joined.remove(group, of)
+                ? pause(group)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** As {@link #pause(String)}, unless the group was joined again with another listener. */
+    public CompletableFuture<Void> pause(String group, SeatListener listener) {
+        Joined of = joined.get(group);
+        return of != null && of.listener().equals(listener) ? pause(group) : CompletableFuture.completedFuture(null);
+    }
+
+    /** Takes no more seats of a group. Each seat of this node is handed over when it is {@link #released}. */
+    public void drain(String group) {
+        submit(new ClaimCommand.Drain(group));
+    }
+
+    /** Gives up a seat that the application cannot use, and does not take it again for so many milliseconds. */
+    public void decline(String group, int seat, Fence fence, long pauseMillis) {
+        submit(new ClaimCommand.Decline(group, seat, fence, pauseMillis));
+    }
+
+    /** Leaves a group until the node starts again. */
+    public CompletableFuture<Void> pause(String group) {
+        return dispatch(new ClaimCommand.Quit(group));
+    }
+
+    /** Hands the seats of this node in a group to others, and takes none there for a while. */
+    public CompletableFuture<Void> resign(String group, long abstainMillis) {
+        return dispatch(new ClaimCommand.Resign(group, abstainMillis));
+    }
+
+    /** As {@link ClaimCommand.Unopposed}. */
+    public void unopposed(String group) {
+        submit(new ClaimCommand.Unopposed(group));
+    }
+
+    /** The application has finished with seats that move, which it had with these fences. */
+    public void released(String group, Map<Integer, Fence> seats) {
+        submit(new ClaimCommand.ReleasedAll(group, Map.copyOf(seats)));
+    }
+
+    /** A resource refused this node because it has seen a greater fence. */
+    public void refused(String group, int seat, Fence fence, Fence recorded) {
+        submit(new ClaimCommand.Refused(group, seat, fence, recorded));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it does not fail, and there is nothing to wait for
+    private void submit(ClaimCommand command) {
+        dispatch(command);
+    }
+
+    /** Completes when the command is applied. Also completes if the node is stopped: it holds nothing then. */
+    private CompletableFuture<Void> dispatch(ClaimCommand command) {
+        return running.get()
+                .map(node -> node.submit(command).handle((answer, failure) -> {
+                    if (failure != null) {
+                        log.atDebug().setCause(failure).log("{} was not taken", command);
+                    } else if (!answer.detail().isEmpty() && !isRelease(command)) {
+                        log.atWarn()
+                                .addKeyValue("claimed", command.group())
+                                .log("{}: {}", command.group(), answer.detail());
+                    }
+                    return (Void) null;
+                }))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
+    }
+
+    /** Such a command is refused only if the node has left the group, which is what it asks for. */
+    private static boolean isRelease(ClaimCommand command) {
+        return command instanceof ClaimCommand.Quit
+                || command instanceof ClaimCommand.Drain
+                || command instanceof ClaimCommand.ReleasedAll
+                || command instanceof ClaimCommand.Decline;
+    }
+
+    /** Whether the node runs. */
+    public boolean isRunning() {
+        return running.get().isPresent();
+    }
+
+    /** The monotonic clock of the node, in milliseconds; 0 while it is stopped. */
+    public long now() {
+        return running.get().map(ClaimPort::now).orElse(0L);
+    }
+
+    /** As {@link ClaimPort#schedule}. Does nothing if the node is stopped. */
+    public Runnable schedule(long delayMillis, Runnable task) {
+        try {
+            return running.get().map(node -> node.schedule(delayMillis, task)).orElse(() -> {});
+        } catch (RejectedExecutionException e) {
+            log.atDebug().setCause(e).log("The node stops, so a timer was not set");
+            return () -> {};
+        }
+    }
+
+    /** As {@link ClaimPort#awaitable}. */
+    public <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return running.get().map(node -> node.awaitable(future)).orElse(future);
+    }
+
+    /** A group, as this node knows it. */
+    public GroupView group(String group) {
+        RunningNode of = live;
+        return of == null ? GroupView.NONE : of.view().group(group);
+    }
+
+    /** The groups that this node knows. */
+    public Set<String> groups() {
+        RunningNode of = live;
+        return of == null ? Set.of() : of.view().groups();
+    }
+
+    /** Whether the node runs, and has not just paused. */
+    public boolean isResponsive() {
+        RunningNode of = live;
+        return of != null
+                && of.view().pauseDetector().isFresh(of.node().now(), of.node().wallMillis());
+    }
+
+    /** Sets one executor for all kinds of callbacks from now on. */
+    public void runOn(Executor executor) {
+        runEachOn(kind -> executor);
+    }
+
+    /** Sets the executor of each kind of callback from now on. */
+    public void runEachOn(Function<CallbackKind, @Nullable Executor> newExecutors) {
+        executors = newExecutors;
+    }
+
+    @Override
+    public void onStarted() {
+        live = running.get()
+                .map(node -> new RunningNode(
+                        node, node.state(ClaimReplica.NAME, ClaimReplica.class).view()))
+                .orElse(null);
+        joined.forEach(this::enter);
+    }
+
+    /** The node has stopped. From now on no group is known. */
+    @Override
+    public void onClosed() {
+        live = null;
+    }
+
+    /** As {@link #execute(CallbackKind, Runnable)}, for the {@linkplain CallbackKind#PLANNING planning} of jobs and reminders. */
+    public void execute(Runnable task) {
+        execute(CallbackKind.PLANNING, task);
+    }
+
+    /**
+     * Runs application code, on a thread of its kind that may block. Does nothing before the first start.
+     *
+     * @throws RejectedExecutionException if there are too many tasks, or the node stops
+     */
+    public void execute(CallbackKind kind, Runnable task) {
+        Executor to = executors.apply(kind);
+        if (to != null) {
+            to.execute(task);
+        }
+    }
+
+    /** Completes a future on a thread for completions; on the calling thread if the node stops. */
+    public <T> void complete(CompletableFuture<T> future, @Nullable T value) {
+        finish(() -> future.complete(value));
+    }
+
+    /** As {@link #complete}, with a failure. */
+    public void fail(CompletableFuture<?> future, Throwable failure) {
+        finish(() -> future.completeExceptionally(failure));
+    }
+
+    private void finish(Runnable completion) {
+        try {
+            execute(CallbackKind.COMPLETIONS, completion);
+        } catch (RejectedExecutionException e) {
+            completion.run();
+        }
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        if (notice instanceof SeatNotice of) {
+            Joined here = joined.get(of.group());
+            if (here != null) {
+                dispatch(here.listener(), of);
+            }
+        } else if (notice instanceof HeldElsewhere elsewhere) {
+            Joined here = joined.get(elsewhere.group());
+            if (here != null) {
+                here.listener().onHeldElsewhere(elsewhere.held());
+            }
+        } else if (notice instanceof MoveCancelled cancelled) {
+            Joined here = joined.get(cancelled.group());
+            if (here != null) {
+                here.listener().onMoveCancelled(cancelled.seat(), cancelled.fence());
+            }
+        } else if (notice instanceof FitnessCheckRequested request) {
+            Joined here = joined.get(request.group());
+            if (here != null) {
+                checkFitness(request.group(), here);
+            }
+        }
+    }
+
+    private void checkFitness(String group, Joined of) {
+        BooleanSupplier fit = of.fit();
+        if (fit == null || of.checks().get() >= MAX_CHECKS) {
+            return;
+        }
+        execute(CallbackKind.FITNESS, () -> {
+            of.checks().incrementAndGet();
+            try {
+                submit(new ClaimCommand.Fit(group, isFit(group, fit)));
+            } finally {
+                of.checks().decrementAndGet();
+            }
+        });
+    }
+
+    private static void dispatch(SeatListener listener, SeatNotice notice) {
+        if (notice instanceof SeatNotice.Granted) {
+            listener.onGranted(notice.seat(), notice.fence());
+        } else if (notice instanceof SeatNotice.Releasing) {
+            listener.onReleasing(notice.seat(), notice.fence());
+        } else if (notice instanceof SeatNotice.Lost lost) {
+            listener.onLost(notice.seat(), notice.fence(), lost.reason());
+        } else {
+            throw new UnhandledCaseException(notice);
+        }
+    }
+
+    private static boolean isFit(String group, BooleanSupplier fit) {
+        try {
+            return fit.getAsBoolean();
+        } catch (RuntimeException | LinkageError e) {
+            log.atWarn()
+                    .setCause(e)
+                    .addKeyValue("claimed", group)
+                    .log("The check whether this node can do the work of {} failed, so it counts as unable", group);
+            return false;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.barrel.p2p.internal.client;
+
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.membership.HyParViewConfig;
+import io.barrel.p2p.membership.Membership;
+import io.barrel.p2p.membership.Views;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The overlay of a node, while it runs and while it is stopped. Any thread.
+ *
+ * @param <C> a contact
+ */
+public final class MembershipClient<C> implements Membership {
+
+    private final Supplier<Optional<? extends MembershipPort<C>>> running;
+    private final Views none;
+    private final Function<String, C> contacts;
+    private final NotRunning notRunning;
+
+    /**
+     * The overlay of the node that currently runs.
+     *
+     * @param running the running node; empty while none runs
+     * @param contacts reads a contact, or throws what {@link #join} throws
+     */
+    public MembershipClient(
+            Supplier<Optional<? extends MembershipPort<C>>> running,
+            HyParViewConfig config,
+            Function<String, C> contacts,
+            NotRunning notRunning) {
+        this.running = running;
+        this.none = new Views(List.of(), List.of(), config.activeSize(), config.passiveSize());
+        this.contacts = contacts;
+        this.notRunning = notRunning;
+    }
+
+    @Override
+    public Views views() {
+        return running.get().map(MembershipPort::views).orElse(none);
+    }
+
+    @Override
+    public CompletionStage<Views> join(String contact) {
+        C to = contacts.apply(contact);
+        return running.get()
+                .map(node -> node.join(to))
+                .orElseGet(() -> CompletableFuture.failedFuture(
+                        new IllegalStateException(notRunning.message("join " + contact))));
+    }
+
+    @Override
+    public CompletionStage<Views> leave() {
+        return running.get().map(MembershipPort::leave).orElseGet(() -> CompletableFuture.completedFuture(none));
+    }
+}

@@ -1,0 +1,72 @@
+package io.barrel.p2p.internal.client;
+
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.roster.Suspicion;
+import io.barrel.p2p.wire.NodeId;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The roster of a node that may be started and stopped; empty while the node does not run. Any thread. */
+public final class RosterClient implements Roster, Capability {
+
+    private final Supplier<Optional<? extends Roster>> running;
+    private final NotRunning notRunning;
+
+    /**
+     * The roster of the node that currently runs.
+     *
+     * @param running the running node; empty while none runs
+     */
+    public RosterClient(Supplier<Optional<? extends Roster>> running, NotRunning notRunning) {
+        this.running = running;
+        this.notRunning = notRunning;
+    }
+
+    private Optional<? extends Roster> now() {
+        Optional<? extends Roster> now = running.get();
+        if (now.isEmpty()) {
+            notRunning.warnIfNotStarted("list the members");
+        }
+        return now;
+    }
+
+    @Override
+    public List<Member> members() {
+        return now().map(Roster::members).orElse(List.of());
+    }
+
+    @Override
+    public int count(MemberStatus status) {
+        return now().map(roster -> roster.count(status)).orElse(0);
+    }
+
+    @Override
+    public Optional<Member> member(NodeId node) {
+        return now().flatMap(roster -> roster.member(node));
+    }
+
+    @Override
+    public List<Suspicion> suspicions() {
+        return now().map(Roster::suspicions).orElse(List.of());
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        for (MemberStatus status : MemberStatus.values()) {
+            Gauge.builder("barrel.p2p.roster.members", running, source -> count(source, status))
+                    .description("Members of the cluster")
+                    .tag("status", status.word())
+                    .register(registry);
+        }
+    }
+
+    private static int count(Supplier<Optional<? extends Roster>> running, MemberStatus status) {
+        return running.get().map(roster -> roster.count(status)).orElse(0);
+    }
+}

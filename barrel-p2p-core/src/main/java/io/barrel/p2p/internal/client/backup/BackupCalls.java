@@ -1,0 +1,53 @@
+package io.barrel.p2p.internal.client.backup;
+
+import io.barrel.p2p.internal.client.map.MapLines;
+import io.barrel.p2p.internal.client.schedule.ReminderLines;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.EntryFormat;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+/** The replicated states that are exported, and blocking calls to them. Not on the loop. */
+final class BackupCalls {
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private BackupCalls() {}
+
+    /** The formats for one export or import. */
+    static List<EntryFormat> formats() {
+        return List.of(new MapLines(), new ReminderLines());
+    }
+
+    /** Waits until a command is applied. */
+    static void execute(BackupPort node, StateCommand command) {
+        CommandResult answer = await(node, node.submit(command));
+        if (answer.outcome() != CommandResult.Outcome.DONE) {
+            throw new IllegalStateException("The node refuses: " + answer.detail());
+        }
+    }
+
+    /** Waits until all changes until now are on disk. */
+    static void awaitDisk(BackupPort node) {
+        formats().forEach(format -> await(node, node.awaitStored(format.stateName())));
+    }
+
+    private static <T> T await(BackupPort node, CompletableFuture<T> call) {
+        try {
+            node.await(call, TIMEOUT);
+            return call.get();
+        } catch (TimeoutException e) {
+            throw new IllegalStateException(
+                    "The node has not answered for " + TIMEOUT.toMinutes() + " minutes; look at its disk", e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("The thread was interrupted", e);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.barrel.p2p.internal.client.backup;
+
+import io.barrel.p2p.backup.BackupException;
+import io.barrel.p2p.backup.BackupException.Reason;
+import io.barrel.p2p.backup.BackupFile;
+import io.barrel.p2p.backup.ExportResult;
+import io.barrel.p2p.internal.base.text.JsonLine;
+import io.barrel.p2p.internal.io.storage.StoreFiles;
+import io.barrel.p2p.internal.protocol.replica.EntryFormat;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SnapshotCommand;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Turns the entries of a node or a file into lines, one at a time. Used once. */
+final class Exporter {
+
+    private final List<EntryFormat> formats = BackupCalls.formats();
+    private final boolean removals;
+    private final long now;
+    private final Consumer<JsonLine> to;
+    private long lines;
+    private long skipped;
+
+    /** @param now the time at which values count as expired, in milliseconds since 1970 */
+    Exporter(boolean removals, long now, Consumer<JsonLine> to) {
+        this.removals = removals;
+        this.now = now;
+        this.to = to;
+    }
+
+    /** Exports what a node holds, by part and key. */
+    void export(BackupPort node) {
+        List<SnapshotCommand> snapshots = formats.stream()
+                .map(format -> new SnapshotCommand(format.stateName(), removals))
+                .toList();
+        snapshots.forEach(snapshot -> BackupCalls.execute(node, snapshot));
+        for (SnapshotCommand snapshot : snapshots) {
+            snapshot.entries()
+                    .sort(Comparator.comparing(ReplicaEntry::key, ByteString.unsignedLexicographicalComparator()));
+            // Releases each entry when it is written: the node may have replaced it.
+            Deque<ReplicaEntry> left = new ArrayDeque<>(snapshot.entries());
+            snapshot.entries().clear();
+            while (!left.isEmpty()) {
+                export(snapshot.stateName(), left.remove());
+            }
+        }
+    }
+
+    /** Exports what can be read of a file; fails afterwards if it is damaged and not known to be. */
+    void export(BackupFile file) {
+        if (!file.name().endsWith(BackupDirectory.STORE)) {
+            throw new BackupException(
+                    Reason.UNKNOWN_FILE, file.name() + " is an export already. Only a .db file can be exported.");
+        }
+        if (!read(file) && !file.name().startsWith("damaged-")) {
+            throw new BackupException(
+                    Reason.UNREADABLE_FILE,
+                    file.name() + " is damaged or is no store; " + lines + " entries could be read. To use these,"
+                            + " rename it so that its name begins with damaged-.");
+        }
+    }
+
+    private boolean read(BackupFile file) {
+        try {
+            return StoreFiles.read(file.path(), this::export);
+        } catch (IOException e) {
+            throw new BackupException(file, e);
+        }
+    }
+
+    private void export(String part, ReplicaEntry entry) {
+        if (entry.key().isEmpty()) {
+            // A note of the part about itself.
+            return;
+        }
+        JsonLine line = null;
+        for (EntryFormat format : formats) {
+            if (format.stateName().equals(part)) {
+                line = format.write(entry, now);
+            }
+        }
+        if (line == null) {
+            skipped++;
+        } else if (removals || !(line.has(EntryFormat.REMOVED) || line.has(EntryFormat.CLEARED))) {
+            to.accept(line);
+            lines++;
+        }
+    }
+
+    ExportResult result() {
+        return new ExportResult(lines, skipped, null);
+    }
+}

@@ -1,0 +1,155 @@
+package io.barrel.p2p.internal.client.backup;
+
+import io.barrel.p2p.backup.ImportMode;
+import io.barrel.p2p.backup.ImportResult;
+import io.barrel.p2p.backup.RefusedLine;
+import io.barrel.p2p.internal.base.text.JsonLine;
+import io.barrel.p2p.internal.base.text.LineReader;
+import io.barrel.p2p.internal.base.text.LogSafeText;
+import io.barrel.p2p.internal.protocol.replica.EntryFormat;
+import io.barrel.p2p.internal.protocol.replica.ImportCommand;
+import io.barrel.p2p.internal.protocol.replica.ImportCommand.Outcome;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Gives lines to a node in batches, and waits for the disk after each, which is its backpressure. Used once. */
+final class Importer {
+
+    /** The longest line: JSON may take six characters for each byte of the largest value. */
+    private static final int MAX_LINE = 400_000;
+
+    /** A batch is sent when it has this many entries or bytes, so that it occupies the loop only briefly. */
+    private static final int BATCH_ENTRIES = 250;
+
+    private static final int BATCH_BYTES = 128 << 10;
+
+    private final Supplier<BackupPort> node;
+    private final boolean overwrite;
+    private final Clock clock;
+    private final Map<EntryFormat, Batch> batches = new LinkedHashMap<>();
+    private final Map<Outcome, Long> counts = new EnumMap<>(Outcome.class);
+    private final NavigableMap<Long, RefusedLine> refusals = new TreeMap<>();
+    private long expired;
+    private long line;
+
+    /** Entries of one replicated state, and the numbers of their lines. */
+    private static final class Batch {
+        final List<ReplicaEntry> entries = new ArrayList<>();
+        final List<Long> lines = new ArrayList<>();
+        int bytes;
+    }
+
+    /** @param node gives the node for each batch, or throws if it must not import any longer */
+    Importer(Supplier<BackupPort> node, ImportMode mode, Clock clock) {
+        this.node = node;
+        this.overwrite = mode == ImportMode.OVERWRITE;
+        this.clock = clock;
+        BackupCalls.formats().forEach(format -> batches.put(format, new Batch()));
+    }
+
+    /** Takes all lines of a text. */
+    void add(InputStream text) throws IOException {
+        LineReader reader = new LineReader(text, MAX_LINE);
+        for (String next = reader.next(); next != null; next = reader.next()) {
+            line = reader.number();
+            String json = next;
+            addLine(() -> parse(json));
+        }
+    }
+
+    private static JsonLine parse(String json) {
+        if (json.length() > MAX_LINE) {
+            throw new IllegalArgumentException("It has more than " + MAX_LINE + " characters");
+        }
+        return JsonLine.parse(json);
+    }
+
+    /** Takes the next line. */
+    void add(JsonLine next) {
+        line++;
+        addLine(() -> next);
+    }
+
+    private void addLine(Supplier<JsonLine> source) {
+        EntryFormat format;
+        ReplicaEntry entry;
+        try {
+            JsonLine next = source.get();
+            format = batches.keySet().stream()
+                    .filter(one -> next.has(one.field()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("It has neither \"map\" nor \"topic\""));
+            entry = format.read(next, clock.millis());
+        } catch (IllegalArgumentException e) {
+            refuse(line, String.valueOf(e.getMessage()));
+            return;
+        }
+        if (entry == null) {
+            expired++;
+        } else if (entry.version().isEmpty() && !overwrite) {
+            refuse(line, "It has no \"version\"; import it with overwrite");
+        } else {
+            Batch batch = batches.computeIfAbsent(format, key -> new Batch());
+            batch.entries.add(entry);
+            batch.lines.add(line);
+            batch.bytes += entry.bytes();
+            if (batch.entries.size() >= BATCH_ENTRIES || batch.bytes >= BATCH_BYTES) {
+                flush();
+            }
+        }
+    }
+
+    private void refuse(long number, String reason) {
+        counts.merge(Outcome.REFUSED, 1L, Long::sum);
+        refusals.put(number, new RefusedLine(number, LogSafeText.of(reason)));
+        if (refusals.size() > ImportResult.MAX_REFUSALS) {
+            refusals.pollLastEntry();
+        }
+    }
+
+    /** Imports the lines that wait, and returns when they are on disk. */
+    void flush() {
+        BackupPort port = node.get();
+        batches.replaceAll((format, batch) -> {
+            if (!batch.entries.isEmpty()) {
+                ImportCommand command = new ImportCommand(format, batch.entries, overwrite);
+                BackupCalls.execute(port, command);
+                count(command.results(), batch.lines);
+            }
+            return new Batch();
+        });
+        BackupCalls.awaitDisk(port);
+    }
+
+    private void count(List<ImportCommand.Result> results, List<Long> lines) {
+        for (int i = 0; i < results.size(); i++) {
+            ImportCommand.Result result = results.get(i);
+            if (result.outcome() == Outcome.REFUSED) {
+                refuse(lines.get(i), result.reason());
+            } else {
+                counts.merge(result.outcome(), 1L, Long::sum);
+            }
+        }
+    }
+
+    /** What has become of the lines until now. */
+    ImportResult result() {
+        return new ImportResult(
+                counts.getOrDefault(Outcome.IMPORTED, 0L),
+                counts.getOrDefault(Outcome.UNCHANGED, 0L),
+                counts.getOrDefault(Outcome.SUPERSEDED, 0L),
+                expired,
+                counts.getOrDefault(Outcome.REFUSED, 0L),
+                List.copyOf(refusals.values()));
+    }
+}

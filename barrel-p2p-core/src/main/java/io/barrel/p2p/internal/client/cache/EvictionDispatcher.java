@@ -1,0 +1,139 @@
+package io.barrel.p2p.internal.client.cache;
+
+import io.barrel.p2p.cache.EvictionListener;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Dispatches the evictions of other nodes to the local caches, on the thread for caches. None is lost. Any thread. */
+final class EvictionDispatcher {
+
+    /** If more evictions than this wait, all caches are emptied instead. */
+    static final int MAX_PENDING = 100_000;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.cache.EvictionsClient");
+
+    private final Map<String, List<EvictionListener>> listeners = new ConcurrentHashMap<>();
+    private final List<Consumer<Eviction>> subscribers = new CopyOnWriteArrayList<>();
+
+    // Guarded by this.
+    private List<Eviction> pending = new ArrayList<>();
+    private boolean everything;
+    private boolean busy;
+    private @Nullable Executor executor;
+
+    void add(String cache, EvictionListener listener) {
+        listeners.computeIfAbsent(cache, key -> new CopyOnWriteArrayList<>()).add(listener);
+    }
+
+    void remove(String cache, EvictionListener listener) {
+        listeners.getOrDefault(cache, List.of()).remove(listener);
+    }
+
+    Subscription subscribe(Consumer<Eviction> subscriber) {
+        subscribers.add(subscriber);
+        return () -> subscribers.remove(subscriber);
+    }
+
+    boolean hasListeners() {
+        return !subscribers.isEmpty() || listeners.values().stream().anyMatch(some -> !some.isEmpty());
+    }
+
+    /** Sets the executor that calls listeners from now on. It also handles what the former one has left. */
+    synchronized void runOn(Executor newExecutor) {
+        executor = newExecutor;
+        busy = false;
+        scheduleDelivery();
+    }
+
+    /** Returns how many of these concern this node. */
+    synchronized int evict(List<Eviction> evictions) {
+        int added = 0;
+        for (Eviction eviction : evictions) {
+            if (!subscribers.isEmpty() || listeners.containsKey(eviction.cache())) {
+                pending.add(eviction);
+                added += eviction.isOfLegacyKeys() ? 0 : 1;
+            }
+        }
+        if (pending.size() > MAX_PENDING) {
+            pending.clear();
+            everything = true;
+        }
+        scheduleDelivery();
+        return added;
+    }
+
+    synchronized void evictEverything() {
+        pending.clear();
+        everything = true;
+        scheduleDelivery();
+    }
+
+    private void scheduleDelivery() {
+        if (busy || executor == null || (pending.isEmpty() && !everything)) {
+            return;
+        }
+        try {
+            busy = true;
+            executor.execute(this::deliver);
+        } catch (RejectedExecutionException e) {
+            // The node stops: the executor of its next start will do it.
+            busy = false;
+        }
+    }
+
+    private void deliver() {
+        while (true) {
+            List<Eviction> batch;
+            synchronized (this) {
+                if (pending.isEmpty() && !everything) {
+                    busy = false;
+                    return;
+                }
+                batch = everything
+                        ? Stream.concat(listeners.keySet().stream(), Stream.of(EvictionBus.ALL_CACHES))
+                                .map(Eviction::ofAll)
+                                .toList()
+                        : pending;
+                pending = new ArrayList<>();
+                everything = false;
+            }
+            batch.forEach(this::dispatch);
+        }
+    }
+
+    private void dispatch(Eviction eviction) {
+        subscribers.forEach(subscriber -> call(eviction, () -> subscriber.accept(eviction)));
+        if (!eviction.isOfLegacyKeys()) {
+            KeyHash key = eviction.key();
+            for (EvictionListener listener : listeners.getOrDefault(eviction.cache(), List.of())) {
+                call(eviction, key == null ? listener::evictedAll : () -> listener.evicted(key));
+            }
+        }
+    }
+
+    private static void call(Eviction eviction, Runnable listener) {
+        try {
+            listener.run();
+        } catch (RuntimeException | Error e) {
+            // An error must not end the task either: no eviction would be delivered any more.
+            log.atWarn()
+                    .setCause(e)
+                    .addKeyValue("cache", eviction.cache())
+                    .log("The cache {} could not evict what another node evicted", eviction.cache());
+        }
+    }
+}

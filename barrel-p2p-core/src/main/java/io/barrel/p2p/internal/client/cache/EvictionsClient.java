@@ -1,0 +1,272 @@
+package io.barrel.p2p.internal.client.cache;
+
+import io.barrel.p2p.cache.EvictionListener;
+import io.barrel.p2p.cache.Evictions;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.client.ServicePort;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.state.claim.GroupNames;
+import io.barrel.p2p.internal.state.eviction.Eviction;
+import io.barrel.p2p.internal.state.eviction.EvictionBus;
+import io.barrel.p2p.internal.state.eviction.EvictionCommand;
+import io.barrel.p2p.internal.state.eviction.EvictionNotice;
+import io.barrel.p2p.internal.state.eviction.EvictionReplica;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Implements {@link Evictions} and {@link EvictionBus}, across restarts of the node. Any thread. */
+public final class EvictionsClient implements Evictions, EvictionBus, Capability {
+
+    /** The address at which a node that has left requests others to forward an eviction. */
+    static final String ADDRESS = Messaging.RESERVED_PREFIX + "evict";
+
+    /** How many nodes are asked: one of them may be leaving too. */
+    private static final int FORWARDERS = 2;
+
+    private static final GroupNames NAMES = new GroupNames("", "a cache", MAX_NAME);
+
+    private final Supplier<Optional<? extends ServicePort>> running;
+    private final Messaging messaging;
+    private final Roster roster;
+    private final NotRunning notRunning;
+    private final LongSupplier wallMillis;
+    private final EvictionDispatcher dispatcher = new EvictionDispatcher();
+
+    /** The caches with an eviction that the node did not take, because it was stopped or overloaded. */
+    private final Set<String> unsent = ConcurrentHashMap.newKeySet();
+
+    private final AtomicBoolean resending = new AtomicBoolean();
+    private final LongAdder sentCount = new LongAdder();
+    private final LongAdder receivedCount = new LongAdder();
+    private final LongAdder missed = new LongAdder();
+    private volatile long stoppedAt;
+
+    /**
+     * Creates it without caches.
+     *
+     * @param running empty while no node runs
+     * @param roster has the members that a node can ask after it has left
+     * @param wallMillis milliseconds since 1970
+     */
+    public EvictionsClient(
+            Supplier<Optional<? extends ServicePort>> running,
+            Messaging messaging,
+            Roster roster,
+            NotRunning notRunning,
+            LongSupplier wallMillis) {
+        this.running = running;
+        this.messaging = messaging;
+        this.roster = roster;
+        this.notRunning = notRunning;
+        this.wallMillis = wallMillis;
+        this.stoppedAt = wallMillis.getAsLong();
+    }
+
+    /** Registers the handler that forwards evictions of nodes that have left. */
+    @Override
+    public void registerHandlers(HandlerRegistry handlers) {
+        handlers.add(ADDRESS, MessageHandler.consuming(this::onForwardRequest));
+    }
+
+    @Override
+    public Subscription listen(String cache, EvictionListener listener) {
+        dispatcher.add(checkName(cache), listener);
+        watch();
+        return () -> dispatcher.remove(cache, listener);
+    }
+
+    @Override
+    public Subscription subscribe(Consumer<Eviction> subscriber) {
+        Subscription subscription = dispatcher.subscribe(subscriber);
+        watch();
+        return subscription;
+    }
+
+    /**
+     * Checks the name of a cache.
+     *
+     * @throws IllegalArgumentException as {@link #listen}
+     */
+    public static String checkName(String cache) {
+        return NAMES.group(cache);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // if it fails, the node stops
+    private void watch() {
+        running.get().ifPresent(node -> node.submit(new EvictionCommand.Watch()));
+    }
+
+    @Override
+    public CompletionStage<Void> evict(String cache, KeyHash key) {
+        return send(List.of(new Eviction(checkName(cache), key)));
+    }
+
+    @Override
+    public CompletionStage<Void> evictAll(String cache) {
+        return send(List.of(Eviction.ofAll(checkName(cache))));
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // what cannot be sent now is sent later
+    public void publish(List<Eviction> evictions) {
+        send(evictions);
+    }
+
+    private CompletionStage<Void> send(List<Eviction> evictions) {
+        String cache = evictions.get(0).cache();
+        ServicePort node = running.get().orElse(null);
+        CompletableFuture<CommandResult> response = node == null
+                ? CompletableFuture.failedFuture(new IllegalStateException(
+                        notRunning.message("evict from the cache " + cache + " of other nodes")))
+                : node.submit(new EvictionCommand.Evict(evictions, false));
+        return response.whenComplete((answer, failure) -> {
+                    if (failure != null) {
+                        unsent.add(cache);
+                    }
+                    clearUnsent();
+                })
+                .thenAccept(answer -> onSent(evictions.size() == 1 ? evictions.get(0) : Eviction.ofAll(cache), answer));
+    }
+
+    private void onSent(Eviction eviction, CommandResult answer) {
+        sentCount.increment();
+        if (answer.outcome() != CommandResult.Outcome.DONE) {
+            handOver(eviction);
+        }
+    }
+
+    /** Has the other nodes clear the caches whose evictions were not sent. If that fails too, the next eviction or start repeats it. */
+    @SuppressWarnings("FutureReturnValueIgnored") // handled here
+    private void clearUnsent() {
+        ServicePort node = unsent.isEmpty() ? null : running.get().orElse(null);
+        if (node == null || !resending.compareAndSet(false, true)) {
+            return;
+        }
+        List<String> caches = List.copyOf(unsent);
+        caches.forEach(unsent::remove);
+        List<Eviction> evictions = caches.stream().map(Eviction::ofAll).toList();
+        node.submit(new EvictionCommand.Evict(evictions, true)).whenComplete((answer, failure) -> {
+            resending.set(false);
+            if (failure == null) {
+                evictions.forEach(eviction -> onSent(eviction, answer));
+                clearUnsent();
+            } else {
+                unsent.addAll(caches);
+            }
+        });
+    }
+
+    /** This node has left the cluster, but still handles requests. */
+    @SuppressWarnings("FutureReturnValueIgnored") // nothing else can be done for it
+    private void handOver(Eviction eviction) {
+        ServicePort here = running.get().orElse(null);
+        if (here != null) {
+            ByteBuffer payload = ByteBuffer.wrap(eviction.subject().getBytes(StandardCharsets.UTF_8));
+            roster.members().stream()
+                    .filter(member -> member.status() == MemberStatus.ALIVE)
+                    .map(Member::node)
+                    .filter(node -> !here.isSelf(node))
+                    .limit(FORWARDERS)
+                    .forEach(node -> messaging.send(node, ADDRESS, payload));
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // others are asked, too
+    private void onForwardRequest(Message message) {
+        Eviction eviction =
+                Eviction.of(StandardCharsets.UTF_8.decode(message.payload()).toString());
+        onReceived(eviction.ofUnknownRelease());
+        running.get().ifPresent(node -> node.submit(new EvictionCommand.Forward(eviction)));
+    }
+
+    private void onReceived(List<Eviction> evictions) {
+        receivedCount.add(dispatcher.evict(evictions));
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        if (notice instanceof EvictionNotice.Received of) {
+            onReceived(of.evictions());
+        } else if (notice instanceof EvictionNotice.Missed) {
+            onMissed();
+        }
+    }
+
+    private void onMissed() {
+        missed.increment();
+        dispatcher.evictEverything();
+    }
+
+    /** Sets the executor that calls caches from now on. */
+    public void runOn(Executor executor) {
+        dispatcher.runOn(executor);
+    }
+
+    @Override
+    public void onStarted() {
+        if (dispatcher.hasListeners()) {
+            watch();
+            if (wallMillis.getAsLong() - stoppedAt >= EvictionReplica.PARTITION_MILLIS) {
+                onMissed();
+            }
+        }
+        clearUnsent();
+    }
+
+    @Override
+    public void onStopped() {
+        stoppedAt = wallMillis.getAsLong();
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        counter(
+                registry,
+                "evictions",
+                sentCount,
+                "Evictions that this node sent to others, and that it got from them",
+                "origin",
+                "here");
+        counter(
+                registry,
+                "evictions",
+                receivedCount,
+                "Evictions that this node sent to others, and that it got from them",
+                "origin",
+                "elsewhere");
+        counter(registry, "emptied", missed, "Times all caches were emptied, because evictions may have been missed");
+    }
+
+    private static void counter(
+            MeterRegistry registry, String name, LongAdder count, String description, String... tags) {
+        FunctionCounter.builder("barrel.p2p.cache." + name, count, LongAdder::doubleValue)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+}

@@ -1,0 +1,47 @@
+package io.barrel.p2p.internal.client.gossip;
+
+import io.barrel.p2p.internal.base.memory.FairQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/** Schedules subscribers on an executor, round-robin by topic, however many subscribers each has. Any thread. */
+final class ListenerScheduler {
+
+    /** One time slice of a subscriber. */
+    interface ListenerTask extends Runnable {
+
+        String topic();
+
+        /** It gets no thread: the node stops, or too many subscribers wait for one. */
+        void onRejected();
+    }
+
+    private final Executor executor;
+
+    /** At least as many as the executor has tasks that have not taken one. */
+    private final FairQueue<ListenerTask> ready = new FairQueue<>(ListenerTask::topic);
+
+    ListenerScheduler(Executor executor) {
+        this.executor = executor;
+    }
+
+    void add(ListenerTask task) {
+        ready.add(task);
+        try {
+            executor.execute(this::runNext);
+        } catch (RejectedExecutionException e) {
+            // If the task of another has taken it meanwhile, that other one has no task now.
+            ListenerTask rejected = ready.remove(task) ? task : ready.poll();
+            if (rejected != null) {
+                rejected.onRejected();
+            }
+        }
+    }
+
+    private void runNext() {
+        ListenerTask next = ready.poll();
+        if (next != null) {
+            next.run();
+        }
+    }
+}

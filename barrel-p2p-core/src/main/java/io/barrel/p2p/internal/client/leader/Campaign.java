@@ -1,0 +1,274 @@
+package io.barrel.p2p.internal.client.leader;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.state.claim.CallbackKind;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.claim.SeatListener;
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.CandidacyOptions;
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.leader.LeadershipListener;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The participation of this node in one election: all its candidacies there share one leadership. Any thread. */
+final class Campaign implements SeatListener {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.leader.Campaign");
+
+    private static final Duration MAX_DURATION = Duration.ofDays(1);
+
+    private final String election;
+    private final String group;
+    private final CandidacyOptions options;
+    private final Claims claims;
+    private final Consumer<Campaign> onCandidacyClosed;
+    private final Set<Candidacy> candidacies = ConcurrentHashMap.newKeySet();
+    private final List<ListenerDispatcher> listeners = new CopyOnWriteArrayList<>();
+    private final LeaderVacancy vacancy;
+
+    private volatile @Nullable HeldLeadership leadership;
+
+    /**
+     * Creates a campaign without candidacies. {@code onCandidacyClosed} is called after each candidacy that closes, and checks
+     * whether it was the last.
+     */
+    Campaign(
+            String election,
+            String group,
+            CandidacyOptions options,
+            Claims claims,
+            Consumer<Campaign> onCandidacyClosed) {
+        this.election = election;
+        this.group = group;
+        this.options = options;
+        this.claims = claims;
+        this.onCandidacyClosed = onCandidacyClosed;
+        this.vacancy = new LeaderVacancy(claims, this::vacancyReason);
+    }
+
+    String election() {
+        return election;
+    }
+
+    String group() {
+        return group;
+    }
+
+    CandidacyOptions options() {
+        return options;
+    }
+
+    boolean hasCandidates() {
+        return !candidacies.isEmpty();
+    }
+
+    /** Whether this node led a moment ago. */
+    boolean isLeader() {
+        return leadership != null;
+    }
+
+    /** As {@link Candidacy#resign}. */
+    CompletionStage<Void> resign(Duration abstain) {
+        if (abstain.isNegative() || abstain.compareTo(MAX_DURATION) > 0) {
+            throw new IllegalArgumentException("A node abstains for 0 to 24 h, not for " + abstain);
+        }
+        return claims.resign(group, abstain.toMillis());
+    }
+
+    /** Adds a candidacy. */
+    Candidacy addCandidacy() {
+        Candidacy candidacy = new LocalCandidacy();
+        candidacies.add(candidacy);
+        return candidacy;
+    }
+
+    @Override
+    public void onGranted(int seat, Fence fence) {
+        leadership = new HeldLeadership(election, group, fence, claims);
+        vacancy.setLedHere(true);
+        changed();
+    }
+
+    @Override
+    public void onLost(int seat, Fence fence, LossReason reason) {
+        HeldLeadership lost = leadership;
+        if (lost != null && lost.fence().equals(fence)) {
+            vacancy.setLedHere(false);
+            leadership = null;
+            lost.end(reason);
+            changed();
+        }
+    }
+
+    @Override
+    public void onHeldElsewhere(boolean held) {
+        vacancy.setLedElsewhere(held);
+    }
+
+    private String vacancyReason() {
+        List<Participant> present = claims.group(group).participants();
+        if (present.size() < options.minimumCandidates()) {
+            return "Only " + present.size() + " of the " + options.minimumCandidates() + " candidates that"
+                    + " minimumCandidates requires are present. Start more nodes, or lower minimumCandidates";
+        }
+        if (present.stream().anyMatch(Participant::eligible)) {
+            return "The candidates have not agreed on a leader yet. Wait longer, and check the links between the nodes";
+        }
+        return "No candidate may lead: each still looks for its cluster (claim.arrival-timeout), has resigned, has a wrong"
+                + " clock" + (options.fit() == null ? "" : ", fails its fitness check")
+                + (options.minimumCandidates() > 1 ? ", suspects too many others" : "")
+                + " or is stopping. Check the contacts of this node and the logs of the candidates";
+    }
+
+    /** The node has started. Notifications of listeners were dropped while it did not run. */
+    void started() {
+        vacancy.started();
+        listeners.forEach(ListenerDispatcher::started);
+    }
+
+    /** The node has stopped, or no longer takes part. No notice follows, so a leadership that is left ends here. */
+    void end(LossReason reason) {
+        HeldLeadership left = leadership;
+        if (left != null) {
+            onLost(0, left.fence(), reason);
+        }
+        vacancy.stopped();
+    }
+
+    private void changed() {
+        listeners.forEach(ListenerDispatcher::changed);
+    }
+
+    /** Calls one listener with the latest leadership. It takes one thread at most, and delays no other listener. */
+    private final class ListenerDispatcher {
+
+        private final LeadershipListener listener;
+        private @Nullable HeldLeadership last;
+        private boolean begun;
+        private boolean queued;
+        private boolean running;
+        private volatile boolean closed;
+
+        ListenerDispatcher(LeadershipListener listener) {
+            this.listener = listener;
+        }
+
+        synchronized void started() {
+            queued = false;
+            changed();
+        }
+
+        /** Schedules a call of the listener with the latest state, on another thread. */
+        synchronized void changed() {
+            if (queued || running) {
+                return;
+            }
+            queued = true;
+            try {
+                claims.execute(CallbackKind.LEADERS, this::run);
+            } catch (RejectedExecutionException e) {
+                log.atDebug().setCause(e).log("There are too many tasks, or the node does not run");
+                queued = false;
+            }
+        }
+
+        private void run() {
+            synchronized (this) {
+                queued = false;
+                if (running) {
+                    return;
+                }
+                running = true;
+            }
+            while (true) {
+                HeldLeadership now;
+                synchronized (this) {
+                    now = leadership;
+                    if (closed || (begun && now == last)) {
+                        running = false;
+                        return;
+                    }
+                    begun = true;
+                    last = now;
+                }
+                call(now);
+                // An interrupt was meant for that call.
+                Thread.interrupted();
+            }
+        }
+
+        private void call(@Nullable Leadership now) {
+            try {
+                listener.changed(now);
+            } catch (RuntimeException | Error e) {
+                log.atError()
+                        .setCause(e)
+                        .addKeyValue("election", election)
+                        .log("A listener to the leadership of {} failed", election);
+            }
+        }
+
+        void close() {
+            closed = true;
+        }
+    }
+
+    /** One candidacy of the application. */
+    private final class LocalCandidacy implements Candidacy {
+
+        @Override
+        public String election() {
+            return election;
+        }
+
+        @Override
+        public Optional<Leadership> leadership() {
+            return Optional.ofNullable(leadership);
+        }
+
+        @Override
+        public Subscription listen(LeadershipListener listener) {
+            ListenerDispatcher dispatcher = new ListenerDispatcher(listener);
+            listeners.add(dispatcher);
+            dispatcher.changed();
+            return () -> {
+                listeners.remove(dispatcher);
+                dispatcher.close();
+            };
+        }
+
+        @Override
+        public CompletionStage<Void> decided(Duration maxVacancy) {
+            if (maxVacancy.isNegative() || maxVacancy.compareTo(MAX_DURATION) > 0) {
+                throw new IllegalArgumentException("maxVacancy must be from 0 to 24 h, found " + maxVacancy);
+            }
+            return vacancy.await(maxVacancy.toMillis());
+        }
+
+        @Override
+        public CompletionStage<Void> resign(Duration abstain) {
+            return Campaign.this.resign(abstain);
+        }
+
+        @Override
+        public void close() {
+            if (candidacies.remove(this)) {
+                onCandidacyClosed.accept(Campaign.this);
+            }
+        }
+    }
+}

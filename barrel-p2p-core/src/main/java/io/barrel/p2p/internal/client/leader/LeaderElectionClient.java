@@ -1,0 +1,176 @@
+package io.barrel.p2p.internal.client.leader;
+
+import static io.barrel.p2p.internal.state.claim.LeaderEvents.NAMES;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
+import io.barrel.p2p.internal.state.claim.GroupView;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.CandidacyOptions;
+import io.barrel.p2p.leader.Election;
+import io.barrel.p2p.leader.Guarantee;
+import io.barrel.p2p.leader.Leader;
+import io.barrel.p2p.leader.LeaderElection;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link LeaderElection}. Candidacies last across restarts of the node. Any thread. */
+public final class LeaderElectionClient implements LeaderElection, Capability {
+
+    private final Claims claims;
+    private final Map<String, Campaign> campaigns = new ConcurrentHashMap<>();
+
+    /** Creates a client that takes part in no election yet. */
+    public LeaderElectionClient(Claims claims) {
+        this.claims = claims;
+    }
+
+    @Override
+    public Candidacy campaign(String election, CandidacyOptions options) {
+        String group = NAMES.group(election);
+        if (options.guarantee() == Guarantee.MAJORITY) {
+            throw new InvalidConfigurationException(
+                    "guarantee",
+                    Guarantee.MAJORITY,
+                    "is not supported by this version. Use BEST_EFFORT, and let the resource check the fence, as JdbcFence"
+                            + " does");
+        }
+        synchronized (campaigns) {
+            Campaign campaign = campaigns.get(election);
+            if (campaign == null) {
+                campaign = new Campaign(election, group, options, claims, this::onCandidacyClosed);
+                campaigns.put(election, campaign);
+                claims.join(group, options(options), options.fit(), campaign);
+            } else if (!campaign.options().equals(options)) {
+                throw new IllegalArgumentException(
+                        "This node already takes part in the election " + election + " with other options");
+            }
+            return campaign.addCandidacy();
+        }
+    }
+
+    private static ClaimOptions options(CandidacyOptions options) {
+        return new ClaimOptions(
+                1, Placement.FIRST, false, options.priority(), options.preempt(), options.minimumCandidates(), 0);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // quitting does not fail
+    private void onCandidacyClosed(Campaign campaign) {
+        synchronized (campaigns) {
+            if (!campaign.hasCandidates() && campaigns.remove(campaign.election(), campaign)) {
+                claims.quit(campaign.group());
+                campaign.end(LossReason.RESIGNED);
+            }
+        }
+    }
+
+    @Override
+    public CompletionStage<Void> resign(String election, Duration abstain) {
+        Campaign campaign = campaigns.get(election);
+        if (campaign == null) {
+            throw new IllegalStateException("This node does not take part in the election " + election);
+        }
+        return campaign.resign(abstain);
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        for (Leading leading : Leading.values()) {
+            Gauge.builder("barrel.p2p.leader.elections", this, client -> client.count(leading))
+                    .description("Elections, by who leads them")
+                    .tag("leader", leading.name().toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+    }
+
+    private enum Leading {
+        HERE,
+        ELSEWHERE,
+        NOBODY
+    }
+
+    private long count(Leading leading) {
+        return elections().stream()
+                .filter(election -> leading
+                        == (isLeader(election.name())
+                                ? Leading.HERE
+                                : election.leader().isPresent() ? Leading.ELSEWHERE : Leading.NOBODY))
+                .count();
+    }
+
+    @Override
+    public void onStarted() {
+        campaigns.values().forEach(Campaign::started);
+    }
+
+    @Override
+    public void onStopped() {
+        campaigns.values().forEach(campaign -> campaign.end(LossReason.STOPPED));
+    }
+
+    /**
+     * Hands all leaderships to other nodes, because this node is about to stop. Its candidacies are kept for the next
+     * start.
+     */
+    public CompletableFuture<Void> retire() {
+        return CompletableFuture.allOf(campaigns.values().stream()
+                .map(campaign -> claims.pause(campaign.group()))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    @Override
+    public Optional<Leader> leader(String election) {
+        return Optional.ofNullable(leader(election, claims.group(NAMES.group(election))));
+    }
+
+    /** Has this node lead at once if it is the only candidate. The caller knows that no other is about to campaign. */
+    public void unopposed(String election) {
+        claims.unopposed(NAMES.group(election));
+    }
+
+    /** The leader and the candidates of an election, as this node knows them. */
+    public GroupView group(String election) {
+        return claims.group(NAMES.group(election));
+    }
+
+    private static @Nullable Leader leader(String election, GroupView group) {
+        Fence holder = group.holder(0);
+        return holder == null ? null : new Leader(election, holder);
+    }
+
+    @Override
+    public boolean isLeader(String election) {
+        Campaign campaign = campaigns.get(election);
+        return campaign != null && campaign.isLeader();
+    }
+
+    @Override
+    public List<Election> elections() {
+        return claims.groups().stream()
+                .filter(NAMES::matches)
+                .map(group -> {
+                    String name = NAMES.name(group);
+                    GroupView view = claims.group(group);
+                    return new Election(
+                            name,
+                            Optional.ofNullable(leader(name, view)),
+                            view.participants().stream().map(Participant::node).toList());
+                })
+                .toList();
+    }
+}

@@ -1,0 +1,5 @@
+/** Implements leader elections. */
+@NullMarked
+package io.barrel.p2p.internal.client.leader;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,211 @@
+package io.barrel.p2p.internal.client.lock;
+
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.client.lock.Lease.Result;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.map.LockMap;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.Messaging;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks of a node that may be started and stopped. Any node gets a free lock, and until when a lock is held is
+ * replicated and on disk. Pauses and network partitions can lead to two holders. Any thread; no method blocks.
+ */
+public final class Locks implements Capability {
+
+    /** How long a request waits for a leader to decide. Longer than a node that finds no other waits before it leads. */
+    public static final Duration DECISION_TIMEOUT = Duration.ofSeconds(30);
+
+    /** The maximum number of requests of a node that wait at a time. */
+    static final int MAX_CALLS = 10_000;
+
+    static final String ADDRESS = Messaging.RESERVED_PREFIX + "lock";
+    static final String COPY_ADDRESS = Messaging.RESERVED_PREFIX + "lock-copy";
+
+    private final Supplier<Optional<? extends LockPort>> engine;
+    private final LockServices services;
+    private final CompletableFuture<Void> firstStart = new CompletableFuture<>();
+    private final AtomicLong tokens = new AtomicLong();
+
+    /** What completes each future that the loop is to complete, if the node stops before. */
+    private final Map<Object, Runnable> open = new ConcurrentHashMap<>();
+
+    private volatile @Nullable RunningLocks running;
+
+    /**
+     * Creates the locks of a node that has not started.
+     *
+     * @param engine empty while the node does not run
+     */
+    public Locks(Supplier<Optional<? extends LockPort>> engine, LockServices services) {
+        this.engine = engine;
+        this.services = services;
+    }
+
+    /**
+     * Asks for a lock. It is refused at once while the node does not run or has left its cluster.
+     *
+     * @param name any text
+     * @param atMost when the lock ends by itself, counted from the grant; cut to a hundred years
+     * @param atLeast for how long it is held even if it is released earlier
+     * @param task names the scheduled task that asks; null for other callers. A scheduled task is also refused if another
+     *     node has run the same tick
+     */
+    public Lease acquire(String name, Duration atMost, Duration atLeast, @Nullable String task) {
+        RunningLocks of = running;
+        Lease lease = new Lease(this, LockNames.of(name), tokens.incrementAndGet(), future(of, Result.REFUSED));
+        completeOnStop(of, lease.end(), () -> lease.end().complete(null));
+        String scheduled = task == null ? null : LockNames.of(task);
+        if (of != null) {
+            of.post(machine -> {
+                try {
+                    machine.acquire(lease, Lease.millis(atMost), Lease.millis(atLeast), scheduled);
+                } catch (RuntimeException e) {
+                    lease.granted().completeExceptionally(e);
+                    lease.end().complete(null);
+                }
+            });
+        }
+        return lease;
+    }
+
+    /** The locks that are held in the scope of this node, by name; none while it does not run. */
+    public CompletableFuture<List<LockStatus>> held() {
+        return onLoop(List.of(), (machine, result) -> result.accept(machine.held()));
+    }
+
+    /** Ends a lock, whichever node has it; {@link Result#REFUSED} if it is not held. The holder is not notified. */
+    public CompletableFuture<Result> free(String name) {
+        String known = LockNames.of(name);
+        return call((requests, result) ->
+                requests.free(known, token -> new Lease(this, known, token, new CompletableFuture<>()), result));
+    }
+
+    /** Completes when the node has started for the first time. */
+    public CompletionStage<Void> whenStarted() {
+        return firstStart.minimalCompletionStage();
+    }
+
+    /** Leaves the elections of the locks that are free, without waiting until they have been idle. */
+    public void retire() {
+        post(machine -> machine.elections().expire());
+    }
+
+    void post(Consumer<LockMachine> input) {
+        RunningLocks of = running;
+        if (of != null) {
+            of.post(input);
+        }
+    }
+
+    /** Makes a request on the loop; its result is {@link Result#UNDECIDED} if the node does not run. */
+    CompletableFuture<Result> call(BiConsumer<LockRequests, Consumer<Result>> request) {
+        return onLoop(Result.UNDECIDED, (machine, result) -> request.accept(machine.requests(), result));
+    }
+
+    private <T> CompletableFuture<T> onLoop(T atStop, BiConsumer<LockMachine, Consumer<T>> work) {
+        RunningLocks of = running;
+        CompletableFuture<T> result = future(of, atStop);
+        if (of != null) {
+            of.post(machine -> {
+                try {
+                    work.accept(machine, result::complete);
+                } catch (RuntimeException e) {
+                    result.completeExceptionally(e);
+                }
+            });
+        }
+        return result;
+    }
+
+    private <T> CompletableFuture<T> future(@Nullable RunningLocks of, T atStop) {
+        CompletableFuture<T> future =
+                of == null ? new CompletableFuture<>() : of.node.awaitable(new CompletableFuture<>());
+        completeOnStop(of, future, () -> future.complete(atStop));
+        return future;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // removing does not fail
+    private void completeOnStop(@Nullable RunningLocks of, CompletableFuture<?> future, Runnable end) {
+        Object key = new Object();
+        open.put(key, end);
+        future.whenComplete((value, failure) -> open.remove(key));
+        if (of == null || of != running) {
+            end.run();
+        }
+    }
+
+    @Override
+    public void registerHandlers(HandlerRegistry handlers) {
+        // In order, so that a cancellation does not overtake its request.
+        handlers.add(ADDRESS, this::onRequest);
+        handlers.add(COPY_ADDRESS, MessageHandler.unordered(this::onCopyRequest));
+    }
+
+    private CompletionStage<ByteBuffer> onRequest(Message message) {
+        LockRequest request = LockCodec.request(message.payload());
+        RunningLocks of = running;
+        CompletableFuture<LockReply> reply = new CompletableFuture<>();
+        completeOnStop(of, reply, () -> reply.complete(LockReply.of(LockReply.Outcome.UNKNOWN)));
+        if (of != null) {
+            of.post(machine -> machine.onRequest(message.from(), request, reply::complete));
+        }
+        return reply.thenApply(LockCodec::encode);
+    }
+
+    private CompletionStage<ByteBuffer> onCopyRequest(Message message) {
+        RunningLocks of = running;
+        return of == null
+                ? CompletableFuture.failedFuture(new IllegalStateException("the node does not run"))
+                : of.map.copy(message.from(), message.payload()).thenApply(stored -> ByteBuffer.allocate(0));
+    }
+
+    @Override
+    public void onStarted() {
+        engine.get().ifPresent(node -> {
+            // Greater than the tokens of an earlier process with the same name.
+            tokens.accumulateAndGet(node.wallMillis() << 20, Math::max);
+            RunningLocks of = new RunningLocks(node, services);
+            running = of;
+            // Nothing is decided before this: the node must win an election first.
+            of.post(machine -> of.read(of.map.keys()));
+            firstStart.complete(null);
+        });
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        RunningLocks of = running;
+        Set<ByteString> keys = LockMap.changed(notice);
+        if (of != null && !keys.isEmpty()) {
+            of.read(keys);
+        }
+    }
+
+    @Override
+    public void onStopped() {
+        RunningLocks of = running;
+        running = null;
+        if (of != null) {
+            of.close();
+        }
+        List.copyOf(open.values()).forEach(Runnable::run);
+    }
+}

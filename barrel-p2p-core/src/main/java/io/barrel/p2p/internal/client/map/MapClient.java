@@ -1,0 +1,313 @@
+package io.barrel.p2p.internal.client.map;
+
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.text.Redaction;
+import io.barrel.p2p.internal.client.map.MapKeys.SerializedKey;
+import io.barrel.p2p.internal.protocol.replica.PendingWrites;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.map.MapChange;
+import io.barrel.p2p.internal.state.map.MapsView;
+import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.MapListener;
+import io.barrel.p2p.map.MapOptions;
+import io.barrel.p2p.map.ReplicatedMap;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Implements {@link ReplicatedMap}. Of the {@linkplain MapKeys serialized forms of a key} the one written last wins,
+ * and {@link #remove} removes all. Any thread.
+ */
+final class MapClient<K, V> implements ReplicatedMap<K, V> {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.map.MapClient");
+
+    /** A batch of {@link #putAll} ends at either limit, and then takes a quarter of the smallest budget for changes. */
+    private static final int BATCH_ENTRIES = 1_000;
+
+    private static final int BATCH_BYTES = 512 << 10;
+
+    private final MapsClient node;
+    private final String name;
+    private final MapKeys<K> keys;
+    private final MapSerializer<V> values;
+    private final MapOptions options;
+
+    private record SerializedEntry(SerializedKey key, ByteString value) {}
+
+    MapClient(MapsClient node, String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
+        this.node = node;
+        this.name = name;
+        this.keys = new MapKeys<>(name, keys);
+        this.values = MapSerializer.ofValues(name, values);
+        this.options = options;
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    MapKeys<K> keys() {
+        return keys;
+    }
+
+    /** Whether the node runs, and has values. */
+    boolean isRunning() {
+        return node.isRunning();
+    }
+
+    @Override
+    public Optional<V> get(K key) {
+        return node.view(name).flatMap(view -> get(view, keys.of(key)));
+    }
+
+    private Optional<V> get(MapsView view, SerializedKey key) {
+        ByteString writtenForm = pendingForm(key);
+        PendingWrites.Write<ByteString> pendingWrite =
+                node.pending().get(name, writtenForm == null ? key.form() : writtenForm);
+        if (pendingWrite != null) {
+            return readValue(pendingWrite.value());
+        }
+        ByteString value = stored(view, key);
+        if (value == null) {
+            node.onMiss(name);
+        }
+        return readValue(value);
+    }
+
+    /** The value of a key without the writes that are in progress. */
+    Optional<V> read(SerializedKey key) {
+        return node.running().flatMap(view -> readValue(stored(view, key)));
+    }
+
+    private @Nullable ByteString stored(MapsView view, SerializedKey key) {
+        List<ByteString> forms = keys.forms(view, key);
+        while (!forms.isEmpty()) {
+            ByteString latest = view.latest(name, forms);
+            ByteString value = latest == null ? null : view.get(name, latest);
+            if (value != null) {
+                return value;
+            }
+            // Another form may have replaced these meanwhile.
+            List<ByteString> now = keys.forms(view, key);
+            forms = now.equals(forms) ? List.of() : now;
+        }
+        return view.get(name, key.form());
+    }
+
+    /** The form in which the calling thread has last written a key, while that write is in progress. */
+    private @Nullable ByteString pendingForm(SerializedKey key) {
+        Object identity = key.identity();
+        PendingWrites.Write<ByteString> pendingWrite =
+                identity == null ? null : node.pendingForms().get(name, identity);
+        return pendingWrite == null ? null : pendingWrite.value();
+    }
+
+    /** The other forms under which a key is stored. */
+    private List<ByteString> otherForms(SerializedKey key) {
+        if (key.identity() == null) {
+            return List.of();
+        }
+        Set<ByteString> forms = new HashSet<>();
+        Optional.ofNullable(pendingForm(key)).ifPresent(forms::add);
+        node.running().ifPresent(view -> forms.addAll(keys.forms(view, key)));
+        forms.remove(key.form());
+        return List.copyOf(forms);
+    }
+
+    /** The key for its bytes; empty if it cannot be read. */
+    Optional<K> readKey(ByteString key) {
+        return read(key, keys.serializer(), "key");
+    }
+
+    private Optional<V> readValue(@Nullable ByteString value) {
+        return value == null ? Optional.empty() : read(value, values, "value");
+    }
+
+    private <T> Optional<T> read(ByteString bytes, MapSerializer<T> serializer, String what) {
+        try {
+            return Optional.of(serializer.read(bytes));
+        } catch (Exception e) {
+            if (node.shouldLog(name)) {
+                log.atWarn()
+                        .setCause(Redaction.of(e))
+                        .addKeyValue("map", name)
+                        .log("A {} of the map {} cannot be read here, and is hidden", what, name);
+            }
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public CompletionStage<Void> put(K key, V value) {
+        return put(key, value, defaultTtlMillis(), false);
+    }
+
+    private long defaultTtlMillis() {
+        Duration timeToLive = options.timeToLive();
+        return timeToLive == null ? 0 : timeToLive.toMillis();
+    }
+
+    @Override
+    public CompletionStage<Void> put(K key, V value, Duration timeToLive) {
+        if (timeToLive.compareTo(MapOptions.MIN_TTL) < 0 || timeToLive.compareTo(MapOptions.MAX_TTL) > 0) {
+            throw new IllegalArgumentException("timeToLive is from 1 ms to 3,650 days, found " + timeToLive);
+        }
+        return put(key, value, timeToLive.toMillis(), false);
+    }
+
+    @Override
+    public CompletionStage<Void> putWhileHere(K key, V value) {
+        return put(key, value, 0, true);
+    }
+
+    private CompletionStage<Void> put(K key, V value, long ttlMillis, boolean ephemeral) {
+        SerializedEntry entry = serialize(key, value);
+        return node.write(name, port -> node.apply(port, put(entry, ttlMillis, ephemeral), entry.key()));
+    }
+
+    private MapChange put(SerializedEntry entry, long ttlMillis, boolean ephemeral) {
+        SerializedKey key = entry.key();
+        // A longer form may have a field that this program does not know, and be another key for its writer.
+        List<ByteString> replaced = otherForms(key).stream()
+                .filter(form -> form.size() <= key.form().size())
+                .toList();
+        return new MapChange.Put(name, key.form(), entry.value(), ttlMillis, ephemeral, options.maxEntries(), replaced);
+    }
+
+    private SerializedEntry serialize(K key, V value) {
+        SerializedKey serialized = keys.of(key);
+        ByteString bytes = values.writeReadable(value);
+        if (serialized.identity() == null && !keys.serializer().isVerbatim()) {
+            // Logs a key that cannot be read. It is accepted, because get and remove work with it.
+            readKey(serialized.form());
+        }
+        return new SerializedEntry(serialized, bytes);
+    }
+
+    @Override
+    public CompletionStage<Void> putAll(Map<? extends K, ? extends V> entries) {
+        List<List<SerializedEntry>> batches = new ArrayList<>();
+        List<SerializedEntry> batch = new ArrayList<>();
+        int bytes = 0;
+        for (Map.Entry<? extends K, ? extends V> entry : entries.entrySet()) {
+            SerializedEntry next = serialize(entry.getKey(), entry.getValue());
+            int size = next.key().form().size() + next.value().size();
+            if (batches.isEmpty() || batch.size() == BATCH_ENTRIES || bytes + size > BATCH_BYTES) {
+                batch = new ArrayList<>();
+                batches.add(batch);
+                bytes = 0;
+            }
+            batch.add(next);
+            bytes += size;
+        }
+        CompletionStage<Void> written = CompletableFuture.completedFuture(null);
+        for (List<SerializedEntry> next : batches) {
+            written = written.thenCompose(previous -> putBatch(next));
+        }
+        return written;
+    }
+
+    private CompletionStage<Void> putBatch(List<SerializedEntry> batch) {
+        long ttlMillis = defaultTtlMillis();
+        return node.write(
+                name,
+                port -> CompletableFuture.allOf(batch.stream()
+                        .map(entry -> node.apply(port, put(entry, ttlMillis, false), entry.key()))
+                        .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    @Override
+    public CompletionStage<Void> remove(K key) {
+        SerializedKey removed = keys.of(key);
+        return node.write(
+                name,
+                port -> node.apply(port, new MapChange.Remove(name, removed.form(), otherForms(removed)), removed));
+    }
+
+    @Override
+    public CompletionStage<Void> clear() {
+        return node.write(name, port -> node.apply(port, new MapChange.Clear(name), null));
+    }
+
+    @Override
+    public int size() {
+        PendingWrites.Snapshot<ByteString, ByteString> pendingWrite =
+                node.pending().snapshot(name);
+        return node.view(name).map(view -> size(view, pendingWrite)).orElse(0);
+    }
+
+    private int size(MapsView view, PendingWrites.@Nullable Snapshot<ByteString, ByteString> pendingWrite) {
+        if (pendingWrite != null && pendingWrite.clear()) {
+            return view.size(name, pendingWrite);
+        }
+        int forms = pendingWrite == null ? view.size(name) : view.size(name, pendingWrite);
+        Set<ByteString> written =
+                pendingWrite == null ? Set.of() : pendingWrite.writes().keySet();
+        return Math.max(0, forms - superseded(view, written).size());
+    }
+
+    /** The forms that do not count, because their key has a later one. Leaves out those that this thread is writing. */
+    private Set<ByteString> superseded(MapsView view, Set<ByteString> written) {
+        Set<ByteString> superseded = new HashSet<>();
+        for (List<ByteString> forms : keys.duplicates(view)) {
+            List<ByteString> left =
+                    forms.stream().filter(form -> !written.contains(form)).toList();
+            superseded.addAll(left);
+            superseded.remove(view.latest(name, left));
+        }
+        return superseded;
+    }
+
+    @Override
+    public Map<K, V> snapshot() {
+        Map<K, V> all = new HashMap<>();
+        PendingWrites.Snapshot<ByteString, ByteString> pendingWrite =
+                node.pending().snapshot(name);
+        Map<ByteString, PendingWrites.Write<ByteString>> written =
+                pendingWrite == null ? Map.of() : pendingWrite.writes();
+        node.view(name)
+                .filter(view -> pendingWrite == null || !pendingWrite.clear())
+                .ifPresent(view -> {
+                    Set<ByteString> superseded = superseded(view, written.keySet());
+                    for (ByteString key : view.keys(name)) {
+                        if (!written.containsKey(key) && !superseded.contains(key)) {
+                            add(all, key, view.get(name, key));
+                        }
+                    }
+                });
+        written.forEach((key, write) -> add(all, key, write.value()));
+        return all;
+    }
+
+    private void add(Map<K, V> all, ByteString key, @Nullable ByteString bytes) {
+        readValue(bytes).ifPresent(value -> readKey(key).ifPresent(read -> all.put(read, value)));
+    }
+
+    @Override
+    public Subscription listen(MapListener<K, V> listener) {
+        return node.listen(this, null, listener);
+    }
+
+    @Override
+    public Subscription listen(K key, MapListener<K, V> listener) {
+        return node.listen(this, new MapListenerDispatcher.OneKey<>(key, keys.of(key)), listener);
+    }
+
+    @Override
+    public String toString() {
+        return "ReplicatedMap[" + name + "]";
+    }
+}

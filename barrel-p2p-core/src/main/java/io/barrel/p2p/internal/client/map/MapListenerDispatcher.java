@@ -1,0 +1,169 @@
+package io.barrel.p2p.internal.client.map;
+
+import io.barrel.p2p.internal.base.text.Redaction;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.map.MapListener;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Dispatches changes to one map listener, and holds the changed keys that are still pending. The listener is called
+ * for one key at a time, with the value that the key has at that time. Any thread.
+ */
+final class MapListenerDispatcher<K, V> {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.map.Listening");
+
+    private enum Task {
+        NONE,
+        QUEUED,
+        RUNNING
+    }
+
+    /** The key of a listener for one key: as the application gave it, and serialized. */
+    record OneKey<K>(K given, MapKeys.SerializedKey serialized) {}
+
+    private final MapClient<K, V> map;
+    private final @Nullable OneKey<K> only;
+    private final MapListener<K, V> listener;
+    private final Executor executor;
+    private final Executor retryExecutor;
+    private final Set<ByteString> pendingKeys = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<Task> task = new AtomicReference<>(Task.NONE);
+    private volatile boolean closed;
+    private volatile boolean suspended;
+
+    /**
+     * Creates it without changes.
+     *
+     * @param only null for a listener to all keys
+     * @param executor calls the listener
+     * @param retryExecutor runs a task after a pause, to try again if there are too many tasks
+     */
+    MapListenerDispatcher(
+            MapClient<K, V> map,
+            @Nullable OneKey<K> only,
+            MapListener<K, V> listener,
+            Executor executor,
+            Executor retryExecutor) {
+        this.map = map;
+        this.only = only;
+        this.listener = listener;
+        this.executor = executor;
+        this.retryExecutor = retryExecutor;
+    }
+
+    String map() {
+        return map.name();
+    }
+
+    /** The values of these keys have changed. */
+    void notifyOf(Collection<ByteString> keys) {
+        if (only == null || only.serialized().identity() != null) {
+            // Which key a form stands for is found out later: this may be the loop.
+            pendingKeys.addAll(keys);
+        } else if (keys.contains(only.serialized().form())) {
+            pendingKeys.add(only.serialized().form());
+        }
+        scheduleDrain();
+    }
+
+    /** The node has started again: a task that waited when it stopped may have been dropped. */
+    void restart(Collection<ByteString> keys) {
+        suspended = false;
+        task.compareAndSet(Task.QUEUED, Task.NONE);
+        notifyOf(keys);
+    }
+
+    /** The node stops: no further call begins until {@link #restart}. */
+    void suspend() {
+        suspended = true;
+        int left = pendingKeys.size();
+        if (left > 0) {
+            log.atWarn()
+                    .addKeyValue("map", map())
+                    .log(
+                            "Stopping before a listener to the map {} was called for {} changed keys, because it is too"
+                                    + " slow. The map has these changes, and a listener gets all entries at the next start",
+                            map(),
+                            left);
+        }
+    }
+
+    void close() {
+        closed = true;
+        pendingKeys.clear();
+    }
+
+    private void scheduleDrain() {
+        if (!closed && !suspended && !pendingKeys.isEmpty() && task.compareAndSet(Task.NONE, Task.QUEUED)) {
+            try {
+                executor.execute(this::run);
+            } catch (RejectedExecutionException e) {
+                task.set(Task.NONE);
+                log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
+                if (map.isRunning()) {
+                    // Otherwise it begins again with the next start.
+                    retryExecutor.execute(this::scheduleDrain);
+                }
+            }
+        }
+    }
+
+    private void run() {
+        if (!task.compareAndSet(Task.QUEUED, Task.RUNNING)) {
+            // It was not dropped, and another one runs or has run instead.
+            return;
+        }
+        try {
+            Iterator<ByteString> keys = pendingKeys.iterator();
+            while (keys.hasNext()) {
+                // An interrupt was meant for the call before. Cleared first: a stop suspends, then interrupts.
+                Thread.interrupted();
+                if (closed || suspended) {
+                    return;
+                }
+                ByteString key = keys.next();
+                // Removed before it is read: a later change is notified again.
+                keys.remove();
+                notifyOf(key);
+            }
+        } finally {
+            task.set(Task.NONE);
+            scheduleDrain();
+        }
+    }
+
+    /** The formats of keys and values are application code, as the listener is. */
+    private void notifyOf(ByteString bytes) {
+        try {
+            if (only == null) {
+                map.readKey(bytes).ifPresent(key -> call(key, map.keys().stored(bytes)));
+            } else if (map.keys().isFormOf(only.serialized(), bytes)) {
+                call(only.given(), only.serialized());
+            }
+        } catch (RuntimeException | LinkageError e) {
+            log.atError()
+                    .setCause(Redaction.of(e))
+                    .addKeyValue("map", map())
+                    .log("A listener to the map {} failed", map());
+        }
+    }
+
+    private void call(K key, MapKeys.SerializedKey serialized) {
+        V value = map.read(serialized).orElse(null);
+        if (value == null) {
+            listener.removed(key);
+        } else {
+            listener.changed(key, value);
+        }
+    }
+}

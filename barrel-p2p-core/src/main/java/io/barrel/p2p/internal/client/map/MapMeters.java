@@ -1,0 +1,44 @@
+package io.barrel.p2p.internal.client.map;
+
+import io.barrel.p2p.map.MapStatus;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+
+/** The meters of maps, in any number of registries. Any thread. */
+final class MapMeters {
+
+    private static final String PREFIX = "barrel.p2p.map.";
+
+    private final Supplier<List<MapStatus>> maps;
+    private final List<Counter> full = new CopyOnWriteArrayList<>();
+
+    MapMeters(Supplier<List<MapStatus>> maps) {
+        this.maps = maps;
+    }
+
+    void bindTo(MeterRegistry registry) {
+        Gauge.builder(PREFIX + "entries", maps, all -> sum(all.get(), MapStatus::entries))
+                .description("Keys of all maps that have a value")
+                .register(registry);
+        Gauge.builder(PREFIX + "hidden", maps, all -> sum(all.get(), MapStatus::hidden))
+                .description("Keys of all maps whose values this version does not understand")
+                .register(registry);
+        full.add(Counter.builder(PREFIX + "full")
+                .description("Writes of this node that were refused because a map is full")
+                .register(registry));
+    }
+
+    private static int sum(List<MapStatus> maps, ToIntFunction<MapStatus> count) {
+        return maps.stream().mapToInt(count).sum();
+    }
+
+    /** A write was refused because the map is full. */
+    void onRefused() {
+        full.forEach(Counter::increment);
+    }
+}

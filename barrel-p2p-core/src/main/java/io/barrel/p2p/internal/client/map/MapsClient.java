@@ -1,0 +1,240 @@
+package io.barrel.p2p.internal.client.map;
+
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.PendingWrites;
+import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.claim.GroupNames;
+import io.barrel.p2p.internal.state.map.MapChange;
+import io.barrel.p2p.internal.state.map.MapNotice;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.internal.state.map.MapsView;
+import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.MapFullException;
+import io.barrel.p2p.map.MapListener;
+import io.barrel.p2p.map.MapOptions;
+import io.barrel.p2p.map.MapStatus;
+import io.barrel.p2p.map.ReplicatedMap;
+import io.barrel.p2p.map.ReplicatedMaps;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Implements {@link ReplicatedMaps}, across restarts of the node. Any thread. */
+public final class MapsClient implements ReplicatedMaps, Capability {
+
+    /** For how many maps it is logged that their entries cannot be read. */
+    private static final int MAX_LOGGED_MAPS = 100;
+
+    /** After so long, a listener for which there was no thread is retried. */
+    private static final long RETRY_MILLIS = 1_000;
+
+    static final GroupNames NAMES = new GroupNames("", "a map", MAX_NAME);
+
+    private final Supplier<Optional<? extends StateGateway>> running;
+    private final Executor executor;
+    private final NotRunning notRunning;
+    private final DelayScheduler retries = new DelayScheduler("barrel-p2p-map-retries");
+    private final List<MapListenerDispatcher<?, ?>> listeners = new CopyOnWriteArrayList<>();
+    private final Set<String> unreadable = ConcurrentHashMap.newKeySet();
+    private final PendingWrites<ByteString, ByteString> pending = new PendingWrites<>();
+    private final PendingWrites<Object, ByteString> pendingForms = new PendingWrites<>();
+    private final MapMeters meters = new MapMeters(this::maps);
+
+    /** What the node knew of maps when it ran last. */
+    private volatile @Nullable MapsView latest;
+
+    /**
+     * Creates it without listeners.
+     *
+     * @param executor runs listeners, one task for each at most
+     */
+    public MapsClient(Supplier<Optional<? extends StateGateway>> running, Executor executor, NotRunning notRunning) {
+        this.running = running;
+        this.executor = executor;
+        this.notRunning = notRunning;
+    }
+
+    @Override
+    public <K, V> ReplicatedMap<K, V> map(String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
+        return new MapClient<>(this, NAMES.group(name), keys, values, options);
+    }
+
+    @Override
+    public List<MapStatus> maps() {
+        return running().map(MapsView::maps).orElse(List.of());
+    }
+
+    boolean isRunning() {
+        return running.get().isPresent();
+    }
+
+    /** What the node knows of maps, if it runs. */
+    Optional<MapsView> running() {
+        return running.get().map(MapsClient::view);
+    }
+
+    private static MapsView view(StateGateway node) {
+        return node.state(MapsReplica.NAME, MapsReplica.class).view();
+    }
+
+    /** The same, but logs it if the node has not started: the map is empty then. */
+    Optional<MapsView> view(String map) {
+        Optional<MapsView> view = running();
+        if (view.isEmpty()) {
+            notRunning.warnIfNotStarted("read the map " + map);
+        }
+        return view;
+    }
+
+    /** The writes of each thread that are in progress. */
+    PendingWrites<ByteString, ByteString> pending() {
+        return pending;
+    }
+
+    /** The serialized forms of the keys of those writes, by {@linkplain MapKeys identity}. */
+    PendingWrites<Object, ByteString> pendingForms() {
+        return pendingForms;
+    }
+
+    /** A key has no value here. Logs it once if the node cannot know yet whether it has one elsewhere. */
+    void onMiss(String map) {
+        StateGateway node = running.get().orElse(null);
+        if (node != null
+                && !node.state(MapsReplica.NAME, MapsReplica.class).sync().hasBeenSynchronized()) {
+            notRunning.warnNotSynchronized("tell whether the map " + map + " lacks a key");
+        }
+    }
+
+    /** Whether it was not logged yet that entries of this map cannot be read. */
+    boolean shouldLog(String map) {
+        return unreadable.size() < MAX_LOGGED_MAPS && unreadable.add(map);
+    }
+
+    /**
+     * Applies changes, and waits until they are on disk.
+     *
+     * @param changes calls {@link #apply} for each
+     */
+    CompletionStage<Void> write(String map, Function<StateGateway, CompletableFuture<Void>> changes) {
+        StateGateway node = running.get().orElse(null);
+        if (node == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(notRunning.warnAndMessage("write to the map " + map)));
+        }
+        return changes.apply(node).thenCompose(applied -> node.awaitStored(MapsReplica.NAME));
+    }
+
+    /**
+     * Gives a change to the loop. Until it is applied, the calling thread reads it as a pending write.
+     *
+     * @param key null for all keys
+     */
+    CompletableFuture<Void> apply(StateGateway node, MapChange change, MapKeys.@Nullable SerializedKey key) {
+        String map = change.map();
+        CompletableFuture<CommandResult> response = node.submit(change);
+        for (ByteString form : change.otherForms()) {
+            response = pending.add(map, form, null, response);
+        }
+        response = pending.add(map, change.key(), change.value(), response);
+        if (key != null && key.identity() != null) {
+            response = pendingForms.add(map, key.identity(), key.form(), response);
+        }
+        return response.thenAccept(answer -> {
+            if (answer.outcome() == CommandResult.Outcome.FULL) {
+                meters.onRefused();
+                throw new MapFullException("Cannot write to the map " + map + ": " + answer.detail());
+            }
+            if (answer.outcome() != CommandResult.Outcome.DONE) {
+                throw new IllegalStateException("Cannot write to the map " + map + ": " + answer.detail());
+            }
+        });
+    }
+
+    <K, V> Subscription listen(
+            MapClient<K, V> map, MapListenerDispatcher.@Nullable OneKey<K> only, MapListener<K, V> listener) {
+        MapListenerDispatcher<K, V> listening = new MapListenerDispatcher<>(map, only, listener, executor, this::retry);
+        listeners.add(listening);
+        running().ifPresent(view -> listening.notifyOf(view.keys(map.name())));
+        return () -> {
+            listeners.remove(listening);
+            listening.close();
+        };
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
+    private void retry(Runnable task) {
+        retries.schedule(task, RETRY_MILLIS);
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // if it fails, nobody waits for it
+    public void onStarted() {
+        pending.clear();
+        pendingForms.clear();
+        running.get().ifPresent(node -> {
+            MapsView now = view(node);
+            MapsView before = latest;
+            latest = now;
+            listeners.forEach(listening -> listening.restart(now.keys(listening.map())));
+            if (before != null) {
+                // The node has read its disk by then. If it stops before, nothing is known to be removed.
+                node.awaitStored(MapsReplica.NAME).thenRun(() -> notifyOfRemoved(before, now));
+            }
+        });
+    }
+
+    /** The node stops, and the grace period of listeners is over. No further call begins until the next start. */
+    @Override
+    public void onGraceExpired() {
+        listeners.forEach(MapListenerDispatcher::suspend);
+    }
+
+    /** The node has stopped. Listeners go on with its next start. */
+    @Override
+    public void onStopped() {
+        retries.stop();
+    }
+
+    /** Values may have expired while the node was stopped. */
+    private void notifyOfRemoved(MapsView before, MapsView now) {
+        for (MapListenerDispatcher<?, ?> listening : listeners) {
+            String map = listening.map();
+            listening.notifyOf(before.keys(map).stream()
+                    .filter(key -> now.get(map, key) == null)
+                    .toList());
+        }
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        if (notice instanceof MapNotice of) {
+            for (MapListenerDispatcher<?, ?> listening : listeners) {
+                Collection<ByteString> keys = of.changed().get(listening.map());
+                if (keys != null) {
+                    listening.notifyOf(keys);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        meters.bindTo(registry);
+    }
+}

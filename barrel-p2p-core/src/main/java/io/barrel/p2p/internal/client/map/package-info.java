@@ -1,0 +1,5 @@
+/** Implements replicated maps. */
+@NullMarked
+package io.barrel.p2p.internal.client.map;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,170 @@
+package io.barrel.p2p.internal.client.schedule;
+
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.WatchdogAction;
+import io.barrel.p2p.schedule.Job;
+import io.barrel.p2p.schedule.Occurrence;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/** Executes the runs of jobs or reminder handlers on this node, and tracks them for interrupts. Any thread. */
+final class ActiveRuns {
+
+    private final Logger log;
+    private final String logPrefix;
+    private final String key;
+    private final Map<Key, Active> runs = new ConcurrentHashMap<>();
+
+    /**
+     * Identifies a run.
+     *
+     * @param subject the name of the job, or the topic
+     * @param reminder the name of the reminder; empty for a job
+     */
+    record Key(String subject, String reminder) {}
+
+    private record Active(Occurrence occurrence, InterruptibleRun work) {}
+
+    /** Carries the stack trace of a run's thread into the log. */
+    private static final class RunStackTrace extends Exception {
+
+        private static final long serialVersionUID = 1L;
+
+        RunStackTrace(String thread) {
+            super("where the thread " + thread + " is at the moment");
+        }
+    }
+
+    static ActiveRuns ofJobs() {
+        return new ActiveRuns(LoggerFactory.getLogger("io.barrel.p2p.schedule.DeclaredJob"), "The job", "job");
+    }
+
+    static ActiveRuns ofReminders() {
+        return new ActiveRuns(
+                LoggerFactory.getLogger("io.barrel.p2p.schedule.HandledTopic"), "The handler of the reminder", "topic");
+    }
+
+    /**
+     * Creates it.
+     *
+     * @param logPrefix begins the lines of the log, before the occurrence
+     * @param key the structured key of the subject
+     */
+    private ActiveRuns(Logger log, String logPrefix, String key) {
+        this.log = log;
+        this.logPrefix = logPrefix;
+        this.key = key;
+    }
+
+    /**
+     * Submits application code to the executor.
+     *
+     * @param measured calls the run that it is given, and returns the result
+     * @param ended receives the result, once
+     */
+    void begin(
+            Executor executor,
+            Key of,
+            Occurrence occurrence,
+            Job job,
+            Function<Supplier<RunResult>, RunResult> measured,
+            Consumer<RunResult> ended) {
+        Active previousRun = runs.get(of);
+        if (previousRun != null && previousRun.work().thread() != null) {
+            RunResult result = RunResult.failed("a run from before the restart of the node has not ended");
+            previousRun.work().markOverrunning();
+            logEnd(of, occurrence, result, null);
+            ended.accept(result);
+            return;
+        }
+        Active run = new Active(occurrence, new InterruptibleRun());
+        runs.put(of, run);
+        try {
+            executor.execute(() -> {
+                RunResult result = measured.apply(() -> run.work()
+                        .run(() -> job.run(occurrence), (end, failure) -> logEnd(of, occurrence, end, failure)));
+                runs.remove(of, run);
+                ended.accept(result);
+            });
+        } catch (RejectedExecutionException e) {
+            runs.remove(of, run);
+            ended.accept(RunResult.REQUEUED);
+        }
+    }
+
+    private void logEnd(Key of, Occurrence occurrence, RunResult result, @Nullable Throwable failure) {
+        if (result.kind() == RunResult.Kind.REQUEUED) {
+            withSubject(of, log.atInfo())
+                    .log("{} {} was interrupted and will run again on another node", logPrefix, occurrence);
+        } else {
+            withSubject(of, log.atWarn())
+                    .setCause(failure)
+                    .log("{} {} failed: {}", logPrefix, occurrence, result.error());
+        }
+    }
+
+    private LoggingEventBuilder withSubject(Key of, LoggingEventBuilder line) {
+        return line.addKeyValue(key, of.subject());
+    }
+
+    /** Applies a watchdog action to a run, if it is still in progress. */
+    void intervene(Key of, WatchdogAction intervention) {
+        Active run = runs.get(of);
+        if (run == null) {
+            return;
+        }
+        switch (intervention.kind()) {
+            case WARN ->
+                overrun(of, run, log.atWarn())
+                        .log(
+                                "{} {} is still running after {} s, and its next runs wait for it. If it hangs, interrupt"
+                                        + " it at the endpoint. A timeout does that for you, and allows a run that long",
+                                logPrefix,
+                                run.occurrence(),
+                                intervention.ranMillis() / 1_000);
+            case INTERRUPT -> run.work().interrupt(intervention.result());
+            case ABANDON ->
+                overrun(of, run, log.atError())
+                        .log(
+                                "{} {} counts as failed: {}. Other nodes may run it meanwhile. It keeps its thread, and"
+                                        + " this node does not run it again, until it returns or the process is restarted",
+                                logPrefix,
+                                run.occurrence(),
+                                intervention.result().error());
+        }
+    }
+
+    private LoggingEventBuilder overrun(Key of, Active run, LoggingEventBuilder line) {
+        run.work().markOverrunning();
+        Thread thread = run.work().thread();
+        if (thread == null) {
+            return withSubject(of, line);
+        }
+        Exception stack = new RunStackTrace(thread.getName());
+        stack.setStackTrace(thread.getStackTrace());
+        return withSubject(of, line).setCause(stack);
+    }
+
+    boolean isEmpty() {
+        return runs.isEmpty();
+    }
+
+    boolean isOverrunning(Key of) {
+        Active run = runs.get(of);
+        return run != null && run.work().isOverrunning();
+    }
+
+    /** How many runs take too long, including those that ignore their interrupt. */
+    long overrunning() {
+        return runs.values().stream().filter(run -> run.work().isOverrunning()).count();
+    }
+}

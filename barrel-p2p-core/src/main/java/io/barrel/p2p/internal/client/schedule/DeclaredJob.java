@@ -1,0 +1,118 @@
+package io.barrel.p2p.internal.client.schedule;
+
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.job.ScheduleCommand;
+import io.barrel.p2p.internal.state.job.ScheduleNotice;
+import io.barrel.p2p.internal.state.task.FixedDelay;
+import io.barrel.p2p.internal.state.task.PreviousRecurrence;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.Job;
+import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.ScheduledJob;
+import java.time.Instant;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A job that this node's application has registered. Any thread. */
+final class DeclaredJob implements ScheduledJob {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.DeclaredJob");
+
+    private final String name;
+    private final Recurrence recurrence;
+    private final JobOptions options;
+    private final Job job;
+    private final TaskDefinition declaration;
+    private final Consumer<DeclaredJob> onClose;
+
+    DeclaredJob(String name, Recurrence recurrence, JobOptions options, Job job, Consumer<DeclaredJob> onClose) {
+        this.name = name;
+        this.recurrence = recurrence;
+        this.options = options;
+        this.job = job;
+        this.onClose = onClose;
+        this.declaration =
+                TaskDefinition.of(recurrence, options, ByteString.EMPTY).withTimeout(0);
+        if (recurrence instanceof FixedDelay && (options.missed() != Missed.ONCE || options.notLaterThan() != null)) {
+            throw new IllegalArgumentException(
+                    "The job " + name + " has a fixed delay, so it misses no ticks: do not set missed or notLaterThan");
+        }
+    }
+
+    @Override
+    public String name() {
+        return name;
+    }
+
+    Job job() {
+        return job;
+    }
+
+    ScheduleCommand.Declare declare() {
+        return new ScheduleCommand.Declare(
+                name,
+                declaration,
+                options.timeoutMillis(),
+                options.initialDelay().toMillis());
+    }
+
+    /**
+     * Computes the plan after a tick; null if the recurrence fails.
+     *
+     * @param reader reads the text of a former recurrence
+     */
+    @Nullable
+    TickPlan plan(ScheduleNotice.PlanRequested request, Function<String, Recurrence> reader) {
+        PreviousRecurrence previous = request.former();
+        try {
+            if (recurrence instanceof FixedDelay delay) {
+                TickPlan before = previous == null
+                        ? null
+                        : TickPlan.of(
+                                previous.followedBy(read(previous, reader), null),
+                                options,
+                                request.after(),
+                                request.now());
+                return delay.plan(request.after(), request.now(), before);
+            }
+            Recurrence ticks = previous == null ? recurrence : previous.followedBy(read(previous, reader), recurrence);
+            return TickPlan.of(ticks, options, request.after(), request.now());
+        } catch (RuntimeException | LinkageError e) {
+            log.atError()
+                    .setCause(e)
+                    .addKeyValue("job", name)
+                    .log("The recurrence of the job {} failed, so the job does not run", name);
+            return null;
+        }
+    }
+
+    private @Nullable Recurrence read(PreviousRecurrence previous, Function<String, Recurrence> reader) {
+        if (FixedDelay.isFixedDelay(previous.text())) {
+            return null;
+        }
+        try {
+            return reader.apply(previous.text());
+        } catch (IllegalArgumentException e) {
+            log.atWarn()
+                    .addKeyValue("job", name)
+                    .log(
+                            "The job {} has missed ticks of its former recurrence {} since {}. This node cannot read it, and"
+                                    + " counts those of the present one instead",
+                            name,
+                            previous.text(),
+                            Instant.ofEpochMilli(previous.first()));
+            return recurrence instanceof FixedDelay ? null : recurrence;
+        }
+    }
+
+    @Override
+    public void close() {
+        onClose.accept(this);
+    }
+}

@@ -1,0 +1,93 @@
+package io.barrel.p2p.internal.client.schedule;
+
+import io.barrel.p2p.internal.state.task.RunResult;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** One run of application code, which other threads may interrupt, even before it has started. */
+final class InterruptibleRun {
+
+    private static final RunResult INTERRUPTED_BY_OTHERS =
+            RunResult.failed("it returned after its thread was interrupted");
+
+    private @Nullable Thread runner;
+
+    /** What the run counts as since it was interrupted; null if it was not. */
+    private @Nullable RunResult interruptResult;
+
+    private volatile boolean overrunning;
+
+    /** What is run. */
+    interface Work {
+        void run() throws Exception;
+    }
+
+    /**
+     * Runs it on the calling thread. A run that was interrupted is no success even if it returns: nothing tells whether it
+     * has finished its work.
+     *
+     * @param failed called if it did not succeed, with what it threw, if anything
+     */
+    RunResult run(Work work, BiConsumer<RunResult, @Nullable Throwable> failed) {
+        Throwable failure = null;
+        try {
+            if (begin()) {
+                work.run();
+            }
+        } catch (Throwable e) {
+            // Any failure is caught, because a run without a result would never end.
+            failure = e;
+        }
+        RunResult result = end(failure == null ? null : RunResult.failed(failure));
+        if (result.kind() != RunResult.Kind.DONE) {
+            reportFailure(failed, result, failure);
+        }
+        return result;
+    }
+
+    private static void reportFailure(
+            BiConsumer<RunResult, @Nullable Throwable> failed, RunResult result, @Nullable Throwable failure) {
+        try {
+            failed.accept(result, failure);
+        } catch (RuntimeException | LinkageError e) {
+            // A failure whose own methods fail cannot be logged. The result names its class.
+        }
+    }
+
+    private synchronized boolean begin() {
+        runner = Thread.currentThread();
+        return interruptResult == null;
+    }
+
+    private synchronized RunResult end(@Nullable RunResult failure) {
+        runner = null;
+        // Clears the flag: the thread runs something else later.
+        boolean flagged = Thread.interrupted();
+        if (interruptResult != null) {
+            return interruptResult;
+        }
+        return failure != null ? failure : flagged ? INTERRUPTED_BY_OTHERS : RunResult.DONE;
+    }
+
+    /** Interrupts the work. The first result that is given here is that of the run. */
+    synchronized void interrupt(RunResult result) {
+        interruptResult = interruptResult == null ? result : interruptResult;
+        if (runner != null) {
+            runner.interrupt();
+        }
+    }
+
+    /** The thread that is in the application code; null if none is. */
+    synchronized @Nullable Thread thread() {
+        return runner;
+    }
+
+    /** Marks the run as taking too long. */
+    void markOverrunning() {
+        overrunning = true;
+    }
+
+    boolean isOverrunning() {
+        return overrunning && thread() != null;
+    }
+}

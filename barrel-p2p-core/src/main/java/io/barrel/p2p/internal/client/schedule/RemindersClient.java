@@ -1,0 +1,428 @@
+package io.barrel.p2p.internal.client.schedule;
+
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.PendingWrites;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.reminder.ReminderCommand;
+import io.barrel.p2p.internal.state.reminder.ReminderNames;
+import io.barrel.p2p.internal.state.reminder.ReminderPlanRequest;
+import io.barrel.p2p.internal.state.reminder.ReminderTopic;
+import io.barrel.p2p.internal.state.reminder.ReminderView;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.ReminderCondition;
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskNotice;
+import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.Cancelled;
+import io.barrel.p2p.schedule.Job;
+import io.barrel.p2p.schedule.JobOperationException;
+import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.NotCopiedException;
+import io.barrel.p2p.schedule.Occurrence;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.ReminderStatus;
+import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.schedule.RemindersFullException;
+import io.barrel.p2p.schedule.TopicStatus;
+import io.barrel.p2p.wire.NodeId;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Implements {@link Reminders}. Handlers stay registered across restarts of the node. Any thread. */
+public final class RemindersClient implements Reminders, Capability {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.RemindersClient");
+
+    /** How long a node waits to be synchronized before it answers for a reminder that it does not know. */
+    private static final long SYNC_MILLIS = 3_000;
+
+    private final PendingWrites<String, JobState> pending = new PendingWrites<>();
+    private final Supplier<Optional<? extends ClaimPort>> running;
+    private final Claims claims;
+    private final Executor jobs;
+    private final NotRunning notRunning;
+    private final Function<ReplicaEntry, CompletionStage<Void>> copies;
+    private final Map<String, TopicHandler> topics = new ConcurrentHashMap<>();
+    private final RecurrenceReaders readers = new RecurrenceReaders();
+
+    /** The running handlers, including those of topics whose subscription was closed. */
+    private final ActiveRuns activeRuns = ActiveRuns.ofReminders();
+
+    private final ReminderMeters meters = new ReminderMeters(this::count, activeRuns);
+
+    /**
+     * Creates a client without handlers.
+     *
+     * @param jobs calls handlers
+     * @param copies replicates an entry to the disk of another node
+     */
+    public RemindersClient(
+            Supplier<Optional<? extends ClaimPort>> running,
+            Claims claims,
+            Executor jobs,
+            NotRunning notRunning,
+            Function<ReplicaEntry, CompletionStage<Void>> copies) {
+        this.running = running;
+        this.claims = claims;
+        this.jobs = jobs;
+        this.notRunning = notRunning;
+        this.copies = copies;
+    }
+
+    @Override
+    public CompletionStage<Void> schedule(String topic, String name, Reminder reminder) {
+        ReminderNames.check(topic, name);
+        reminder.recurrence().ifPresent(recurrence -> readers.read(recurrence.text()));
+        String what = "schedule the reminder " + name;
+        return change(what, topic, node -> {
+                    JobState state = reminder.state(node.wallMillis());
+                    return pending.add(topic, name, state, node.submit(new ReminderCommand.Set(topic, name, state)));
+                })
+                .thenCompose(answer -> {
+                    if (answer.outcome() != CommandResult.Outcome.DONE) {
+                        throw new IllegalStateException("This node could not " + what + "; see its log");
+                    }
+                    return reminder.isOnTwoNodes() ? copy(topic, name) : CompletableFuture.completedFuture(null);
+                });
+    }
+
+    /** Throws the {@link IllegalArgumentException} that {@link #schedule} would throw now for a reminder, and schedules nothing. */
+    public void check(Reminder reminder) {
+        reminder.recurrence().ifPresent(recurrence -> readers.read(recurrence.text()));
+        running.get().ifPresent(node -> reminder.state(node.wallMillis()));
+    }
+
+    private CompletionStage<Void> copy(String topic, String name) {
+        ScheduleEntry entry = view().map(view -> view.topic(topic).get(name)).orElse(null);
+        JobState state = entry == null ? null : entry.state();
+        return entry == null || state == null
+                ? CompletableFuture.failedFuture(new NotCopiedException("The node has stopped in the meantime"))
+                : copies.apply(ScheduleCodec.encode(entry, state));
+    }
+
+    @Override
+    public CompletionStage<Cancelled> cancel(String topic, String name) {
+        ReminderNames.check(topic, name);
+        JobState before = state(topic, name);
+        String what = "cancel the reminder " + name;
+        boolean[] sure = {true};
+        return change(
+                        what,
+                        topic,
+                        node -> pending.add(topic, name, JobState.CANCELLED, cancel(node, topic, name, sure)))
+                .thenApply(answer -> {
+                    if (answer.outcome() != CommandResult.Outcome.DONE) {
+                        throw new IllegalStateException("This node could not " + what + "; see its log");
+                    }
+                    if (answer.equals(ReminderCommand.Cancel.UNKNOWN)) {
+                        return sure[0] ? Cancelled.NOT_FOUND : Cancelled.UNKNOWN;
+                    }
+                    return before != null && before.runner() != null ? Cancelled.RUNNING : Cancelled.WAITING;
+                });
+    }
+
+    /** A cancellation that has to wait keeps the time of its call, so that what is scheduled meanwhile stays. */
+    private CompletableFuture<CommandResult> cancel(ClaimPort node, String topic, String name, boolean[] sure) {
+        if (canAnswer(node, topic, name)) {
+            return node.submit(new ReminderCommand.Cancel(topic, name));
+        }
+        long revision = HybridClock.timestamp(node.wallMillis()) - 1;
+        return node.awaitSynchronized(SYNC_MILLIS).thenCompose(isSynchronized -> {
+            sure[0] = isSynchronized;
+            return node.submit(new ReminderCommand.Cancel(topic, name, revision));
+        });
+    }
+
+    /** Whether this node is synchronized, or knows of a reminder. */
+    private boolean canAnswer(ClaimPort node, String topic, String name) {
+        return replica(node).sync().phase() == SyncView.Phase.SYNCHRONIZED || state(topic, name) != null;
+    }
+
+    private static ScheduleReplica replica(ClaimPort node) {
+        return node.state(ScheduleReplica.NAME, ScheduleReplica.class);
+    }
+
+    @Override
+    public CompletionStage<Boolean> comeNow(String topic, String name) {
+        ReminderNames.check(topic, name);
+        String what = "have the reminder " + name + " come";
+        ReminderCommand fireNow = new ReminderCommand.FireNow(topic, name);
+        return change(
+                        what,
+                        topic,
+                        node -> canAnswer(node, topic, name)
+                                ? node.submit(fireNow)
+                                : node.awaitSynchronized(SYNC_MILLIS).thenCompose(isSynchronized -> {
+                                    if (!canAnswer(node, topic, name)) {
+                                        throw new IllegalStateException("Cannot " + what
+                                                + ": this node is not synchronized yet; try again later");
+                                    }
+                                    return node.submit(fireNow);
+                                }))
+                .thenApply(answer -> answer.outcome() == CommandResult.Outcome.DONE);
+    }
+
+    @Override
+    public CompletionStage<Void> interrupt(String topic, String name) {
+        ReminderNames.check(topic, name);
+        String what = "interrupt the handler of the reminder " + name;
+        return change(what, topic, node -> node.submit(new ReminderCommand.Interrupt(topic, name)))
+                .thenAccept(answer -> JobOperationException.check(answer, what));
+    }
+
+    /** Completes with the answer to a command, once what it has changed is on disk. */
+    private CompletableFuture<CommandResult> change(
+            String what, String topic, Function<ClaimPort, CompletableFuture<CommandResult>> command) {
+        ClaimPort node = running.get().orElse(null);
+        if (node == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(notRunning.warnAndMessage(what + " of the topic " + topic)));
+        }
+        return command.apply(node).thenCompose(answer -> {
+            if (answer.outcome() == CommandResult.Outcome.FULL) {
+                throw new RemindersFullException("Cannot " + what + " of the topic " + topic + ": " + answer.detail());
+            }
+            if (answer.equals(CommandResult.STOPPING)) {
+                throw new IllegalStateException("Cannot " + what + " of the topic " + topic + ": " + answer.detail());
+            }
+            return answer.outcome() == CommandResult.Outcome.DONE
+                    ? node.awaitStored(ScheduleReplica.NAME).thenApply(stored -> answer)
+                    : CompletableFuture.completedFuture(answer);
+        });
+    }
+
+    private Optional<ReminderView> view() {
+        return running.get().map(node -> replica(node).reminders());
+    }
+
+    private @Nullable JobState state(String topic, String name) {
+        PendingWrites.Write<JobState> pendingWrite = pending.get(topic, name);
+        return view().map(view -> pendingWrite == null ? view.get(topic, name) : pendingWrite.value())
+                .orElse(null);
+    }
+
+    @Override
+    public Optional<ReminderStatus> find(String topic, String name) {
+        JobState state = state(topic, name);
+        if (state == null
+                && running.get()
+                        .filter(node -> !replica(node).sync().hasBeenSynchronized())
+                        .isPresent()) {
+            notRunning.warnNotSynchronized("tell whether the topic " + topic + " lacks a reminder");
+        }
+        return status(topic, name, state);
+    }
+
+    private Optional<ReminderStatus> status(String topic, String name, @Nullable JobState state) {
+        return state == null || state.equals(JobState.CANCELLED)
+                ? Optional.empty()
+                : Optional.of(new ReminderStatus(topic, name, state, wall()));
+    }
+
+    private long wall() {
+        return running.get().map(ClaimPort::wallMillis).orElse(0L);
+    }
+
+    @Override
+    public List<ReminderStatus> list(String topic) {
+        return view().map(view -> view.topic(topic)).orElse(Map.of()).values().stream()
+                .flatMap(entry -> status(topic, entry.name(), entry.state()).stream())
+                .sorted(Comparator.comparing(ReminderStatus::name))
+                .toList();
+    }
+
+    @Override
+    public TopicStatus status(String topic) {
+        ReminderView view = view().orElseGet(ReminderView::new);
+        return new TopicStatus(topic, nodes(topic), view.topic(topic).values(), view.runs(topic), wall());
+    }
+
+    @Override
+    public Set<String> topics() {
+        return view().map(ReminderView::topics).orElse(Set.of());
+    }
+
+    @Override
+    public List<NodeId> nodes(String topic) {
+        return claims.group(ReminderTopic.NAMES.group(topic)).participants().stream()
+                .map(Participant::node)
+                .toList();
+    }
+
+    @Override
+    public Subscription handle(String topic, Job handler) {
+        return handle(topic, new TopicHandler(handler, 0));
+    }
+
+    @Override
+    public Subscription handle(String topic, Duration timeout, Job handler) {
+        return handle(
+                topic,
+                new TopicHandler(
+                        handler, JobOptions.builder().timeout(timeout).build().timeoutMillis()));
+    }
+
+    private Subscription handle(String topic, TopicHandler handled) {
+        ReminderNames.check(topic);
+        if (topics.putIfAbsent(topic, handled) != null) {
+            throw new IllegalArgumentException("This node already handles the topic " + topic);
+        }
+        submit(new ReminderCommand.Handle(topic, handled.timeoutMillis));
+        return () -> {
+            if (topics.remove(topic, handled)) {
+                submit(new ReminderCommand.Quit(topic));
+            }
+        };
+    }
+
+    @Override
+    public void recurrences(String kind, Function<String, Recurrence> reader) {
+        readers.add(kind, reader);
+    }
+
+    /**
+     * Reads the text of a recurrence.
+     *
+     * @throws IllegalArgumentException if this node cannot
+     */
+    public Recurrence recurrence(String text) {
+        return readers.read(text);
+    }
+
+    private long count(ReminderCondition condition) {
+        long wall = wall();
+        return view().map(view -> view.states()
+                        .filter(state -> ReminderCondition.of(state, wall) == condition)
+                        .count())
+                .orElse(0L);
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        meters.bindTo(registry);
+    }
+
+    /** Whether this node handles reminders, so that handlers may be running. */
+    public boolean isHandling() {
+        return !topics.isEmpty() || !activeRuns.isEmpty();
+    }
+
+    @Override
+    public void onStarted() {
+        pending.clear();
+        topics.forEach((topic, handled) -> submit(new ReminderCommand.Handle(topic, handled.timeoutMillis)));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it does not fail, and there is nothing to wait for
+    private void submit(ReminderCommand command) {
+        running.get()
+                .ifPresent(node -> node.submit(command).exceptionally(failure -> {
+                    log.atDebug().setCause(failure).log("{} was not taken", command);
+                    return CommandResult.DONE;
+                }));
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        if (notice instanceof ReminderPlanRequest request) {
+            plan(request);
+        } else if (notice instanceof TaskNotice of && !of.isJob()) {
+            if (of instanceof TaskNotice.Run run) {
+                begin(run);
+            } else if (of instanceof TaskNotice.Intervene run) {
+                activeRuns.intervene(new ActiveRuns.Key(run.topic(), run.name()), run.intervention());
+            } else {
+                throw new UnhandledCaseException(of);
+            }
+        }
+    }
+
+    private void plan(ReminderPlanRequest request) {
+        try {
+            claims.execute(() -> computePlan(request));
+        } catch (RejectedExecutionException e) {
+            // The plan is requested again later.
+            log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
+        }
+    }
+
+    private void computePlan(ReminderPlanRequest request) {
+        TaskDefinition of = request.declaration();
+        try {
+            TickPlan plan = TickPlan.repeated(
+                    readers.read(of.recurrence()), of.options(), request.due(), request.after(), request.now());
+            submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), plan));
+        } catch (RuntimeException | LinkageError e) {
+            submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null));
+            TopicHandler topic = topics.get(request.topic());
+            log.atLevel(topic != null && topic.shouldReport(request.now()) ? Level.ERROR : Level.DEBUG)
+                    .setCause(e)
+                    .addKeyValue("topic", request.topic())
+                    .log("The recurrence of the reminder {} failed, so it does not come on this node", request.name());
+        }
+    }
+
+    private void begin(TaskNotice.Run run) {
+        TopicHandler topic = topics.get(run.topic());
+        if (topic == null) {
+            end(run, RunResult.REQUEUED);
+            return;
+        }
+        OccurrenceState occurrence = run.turn();
+        activeRuns.begin(
+                jobs,
+                new ActiveRuns.Key(run.topic(), run.name()),
+                new Occurrence(
+                        run.topic(),
+                        run.name(),
+                        Instant.ofEpochMilli(occurrence.scheduledFor()),
+                        occurrence.attempt(),
+                        occurrence.missed(),
+                        run.declaration().payload()),
+                topic.handler,
+                // Without a node, it has stopped in the meantime.
+                work -> running.get()
+                        .map(node -> meters.runs().measure(node, occurrence.scheduledFor(), occurrence.attempt(), work))
+                        .orElse(RunResult.REQUEUED),
+                result -> end(run, result));
+    }
+
+    private void end(TaskNotice.Run run, RunResult result) {
+        OccurrenceState occurrence = run.turn();
+        submit(new ReminderCommand.Ended(
+                run.topic(), run.name(), occurrence.scheduledFor(), occurrence.attempt(), result));
+    }
+}

@@ -1,0 +1,339 @@
+package io.barrel.p2p.internal.client.schedule;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.job.JobOperations.Operation;
+import io.barrel.p2p.internal.state.job.JobScheduler;
+import io.barrel.p2p.internal.state.job.ScheduleCommand;
+import io.barrel.p2p.internal.state.job.ScheduleNotice;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.TaskNotice;
+import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.Job;
+import io.barrel.p2p.schedule.JobOperationException;
+import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.JobStatus;
+import io.barrel.p2p.schedule.Occurrence;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.ScheduledJob;
+import io.barrel.p2p.schedule.Schedules;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Implements {@link Schedules}. Jobs stay registered across restarts of the node. Any thread. */
+public final class SchedulesClient implements Schedules, Capability {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.schedule.SchedulesClient");
+
+    private final Supplier<Optional<? extends ClaimPort>> running;
+    private final Claims claims;
+    private final Map<String, DeclaredJob> jobs = new ConcurrentHashMap<>();
+    private final Set<String> turnedOff = ConcurrentHashMap.newKeySet();
+    private final ActiveRuns activeRuns = ActiveRuns.ofJobs();
+    private final JobMeters meters = new JobMeters(this::jobs, activeRuns);
+    private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
+    private volatile @Nullable Executor executor;
+    private volatile CompletableFuture<Void> retired = CompletableFuture.completedFuture(null);
+
+    /** Creates a client without jobs. */
+    public SchedulesClient(Supplier<Optional<? extends ClaimPort>> running, Claims claims) {
+        this.running = running;
+        this.claims = claims;
+    }
+
+    @Override
+    public ScheduledJob schedule(String name, Recurrence recurrence, JobOptions options, Job job) {
+        JobScheduler.NAMES.group(name);
+        DeclaredJob declared = new DeclaredJob(name, recurrence, options, job, this::withdraw);
+        if (jobs.size() >= MAX_JOBS) {
+            throw new IllegalArgumentException("A node has at most " + MAX_JOBS + " jobs");
+        }
+        if (jobs.putIfAbsent(name, declared) != null) {
+            throw new IllegalArgumentException("This node already has a job " + name);
+        }
+        submit(declared.declare());
+        return declared;
+    }
+
+    @Override
+    public ScheduledJob turnOff(String name) {
+        JobScheduler.NAMES.group(name);
+        if (turnedOff.size() >= MAX_JOBS) {
+            throw new IllegalArgumentException("A node turns off at most " + MAX_JOBS + " jobs");
+        }
+        turnedOff.add(name);
+        submit(new ScheduleCommand.TurnOff(name, true));
+        return new ScheduledJob() {
+            @Override
+            public String name() {
+                return name;
+            }
+
+            @Override
+            public void close() {
+                if (turnedOff.remove(name)) {
+                    submit(new ScheduleCommand.TurnOff(name, false));
+                }
+            }
+        };
+    }
+
+    @Override
+    public CompletionStage<Void> runNow(String name) {
+        return operate(name, Operation.RUN);
+    }
+
+    @Override
+    public CompletionStage<Void> interrupt(String name) {
+        return operate(name, Operation.INTERRUPT);
+    }
+
+    @Override
+    public CompletionStage<Void> pause(String name) {
+        return operate(name, Operation.PAUSE);
+    }
+
+    @Override
+    public CompletionStage<Void> resume(String name) {
+        return operate(name, Operation.RESUME);
+    }
+
+    private CompletionStage<Void> operate(String name, Operation operation) {
+        JobScheduler.NAMES.group(name);
+        String what = operation.name().toLowerCase(Locale.ROOT) + " the job " + name;
+        ClaimPort node = running.get().orElse(null);
+        if (node == null) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("Cannot " + what + ": this node does not run"));
+        }
+        return node.submit(new ScheduleCommand.Operate(name, operation)).thenCompose(answer -> {
+            JobOperationException.check(answer, what);
+            return node.awaitStored(ScheduleReplica.NAME);
+        });
+    }
+
+    private void withdraw(DeclaredJob job) {
+        if (jobs.remove(job.name(), job)) {
+            submit(new ScheduleCommand.Withdraw(job.name()));
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // it does not fail, and there is nothing to wait for
+    private void submit(ScheduleCommand command) {
+        running.get()
+                .ifPresent(node -> node.submit(command).handle((answer, failure) -> {
+                    if (failure != null) {
+                        log.atDebug().setCause(failure).log("{} was not taken", command);
+                    } else if (!answer.detail().isEmpty()) {
+                        log.atWarn().log("This node does not run a job: {}", answer.detail());
+                    }
+                    return null;
+                }));
+    }
+
+    @Override
+    public List<JobStatus> jobs() {
+        return running
+                .get()
+                .map(node -> node.state(ScheduleReplica.NAME, ScheduleReplica.class)
+                        .view()
+                        .jobs())
+                .orElse(Map.of())
+                .values()
+                .stream()
+                .flatMap(this::status)
+                .toList();
+    }
+
+    private Stream<JobStatus> status(ScheduleEntry job) {
+        JobState state = job.state();
+        if (state == null) {
+            return Stream.empty();
+        }
+        List<Participant> nodes =
+                claims.group(JobScheduler.NAMES.group(job.name())).participants();
+        // Without nodes, nobody corrects the entry of a run whose node has died.
+        boolean overrunning = activeRuns.isOverrunning(key(job.name()))
+                || (!nodes.isEmpty()
+                        && state.isOverrunning(
+                                running.get().map(ClaimPort::wallMillis).orElse(0L)));
+        return Stream.of(new JobStatus(job.name(), state, job.runs(), nodes, overrunning));
+    }
+
+    private static ActiveRuns.Key key(String job) {
+        return new ActiveRuns.Key(job, "");
+    }
+
+    /** Sets what reads the former recurrence of a job that has changed, to count its missed ticks. */
+    public void readRecurrencesWith(Function<String, Recurrence> newReader) {
+        reader = newReader;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        meters.bindTo(registry);
+    }
+
+    /** Sets the executor that runs jobs from now on. */
+    public void runOn(Executor newExecutor) {
+        executor = newExecutor;
+    }
+
+    /**
+     * Runs application code on a thread for jobs.
+     *
+     * @throws RejectedExecutionException if there are too many tasks, or the node does not run
+     */
+    public void execute(Runnable task) {
+        Executor to = executor;
+        if (to == null) {
+            throw new RejectedExecutionException("the node does not run");
+        }
+        to.execute(task);
+    }
+
+    @Override
+    public void onStarted() {
+        jobs.values().forEach(job -> submit(job.declare()));
+        turnedOff.forEach(name -> submit(new ScheduleCommand.TurnOff(name, true)));
+    }
+
+    /** A test kit has set the wall clock forward, to skip time in which nothing happens. */
+    public void onTimeSkipped(long wallMillis) {
+        running.get()
+                .ifPresent(node -> node.state(ClaimReplica.NAME, ClaimReplica.class)
+                        .view()
+                        .pauseDetector()
+                        .skip(wallMillis));
+        submit(new ScheduleCommand.WallClockChanged());
+    }
+
+    @Override
+    public void onStopped() {
+        retired.complete(null);
+    }
+
+    /**
+     * Begins no more runs of jobs and of handlers of reminders until the next start, and waits for those in progress.
+     * If they take too long, it interrupts them, and other nodes run them again.
+     *
+     * @param handlesReminders whether handlers of reminders may be running, which end in the same way
+     * @return completes when no run is in progress; at once if the node is stopped. The same as before while that
+     * lasts
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the future that completes later is returned
+    public CompletableFuture<Void> retire(boolean handlesReminders) {
+        ClaimPort node = running.get().orElse(null);
+        if (node == null || (jobs.isEmpty() && activeRuns.isEmpty() && !handlesReminders)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> ends = new CompletableFuture<>();
+        synchronized (this) {
+            if (!retired.isDone()) {
+                return retired;
+            }
+            retired = ends;
+        }
+        node.submit(new ScheduleCommand.Retire()).whenComplete((answer, failure) -> {
+            if (failure != null || answer.outcome() != CommandResult.Outcome.DONE) {
+                ends.complete(null);
+            }
+        });
+        return ends;
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        if (notice instanceof TaskNotice task && task.isJob()) {
+            if (task instanceof TaskNotice.Run run) {
+                begin(run);
+            } else if (task instanceof TaskNotice.Intervene intervene) {
+                activeRuns.intervene(key(intervene.name()), intervene.intervention());
+            } else {
+                throw new UnhandledCaseException(task);
+            }
+        } else if (notice instanceof ScheduleNotice of) {
+            if (of instanceof ScheduleNotice.PlanRequested request) {
+                // If this is rejected, the plan is requested again later.
+                submitPlanning(() -> computePlan(request));
+            } else if (of instanceof ScheduleNotice.PauseLost lost) {
+                log.atWarn()
+                        .addKeyValue("job", lost.job())
+                        .log(
+                                "The job {} is no longer paused, though nobody resumed it: {} has written it without the pause,"
+                                        + " as nodes of the release e3651f1 do. Pause it again when no such node has the job",
+                                lost.job(),
+                                lost.writer());
+            } else if (of instanceof ScheduleNotice.Retired) {
+                claims.complete(retired, null);
+            } else {
+                throw new UnhandledCaseException(of);
+            }
+        }
+    }
+
+    private void submitPlanning(Runnable task) {
+        try {
+            claims.execute(task);
+        } catch (RejectedExecutionException e) {
+            log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
+        }
+    }
+
+    private void computePlan(ScheduleNotice.PlanRequested request) {
+        DeclaredJob job = jobs.get(request.job());
+        TickPlan plan = job == null ? null : job.plan(request, reader);
+        submit(new ScheduleCommand.Planned(request.job(), request.after(), plan));
+    }
+
+    private void begin(TaskNotice.Run run) {
+        Executor to = executor;
+        DeclaredJob job = jobs.get(run.name());
+        if (to == null || job == null) {
+            end(run, RunResult.REQUEUED);
+            return;
+        }
+        OccurrenceState turn = run.turn();
+        activeRuns.begin(
+                to,
+                key(run.name()),
+                new Occurrence(run.name(), Instant.ofEpochMilli(turn.scheduledFor()), turn.attempt(), turn.missed()),
+                job.job(),
+                // Without a node, it has stopped in the meantime.
+                work -> running.get()
+                        .map(node -> meters.runs().measure(node, turn.scheduledFor(), turn.attempt(), work))
+                        .orElse(RunResult.REQUEUED),
+                result -> end(run, result));
+    }
+
+    private void end(TaskNotice.Run run, RunResult result) {
+        OccurrenceState turn = run.turn();
+        submit(new ScheduleCommand.Ended(run.name(), turn.scheduledFor(), turn.attempt(), result));
+    }
+}

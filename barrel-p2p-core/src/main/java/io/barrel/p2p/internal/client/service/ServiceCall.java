@@ -1,0 +1,149 @@
+package io.barrel.p2p.internal.client.service;
+
+import io.barrel.p2p.internal.state.service.ServiceNames;
+import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.messaging.MessagingException;
+import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.service.InstanceChoice;
+import io.barrel.p2p.service.ServiceInstance;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** A service call with failover: tries the instances in turn, while none may have handled it and time is left. */
+final class ServiceCall {
+
+    /** How many instances are tried. If none of them handled the call, the reason is probably not one of the instances. */
+    static final int MAX_TRIES = 10;
+
+    /** Failures after which no other instance is tried: another one would fail as well, or the call was answered. */
+    private static final Set<MessagingFailure> FINAL =
+            EnumSet.of(MessagingFailure.TOO_LARGE, MessagingFailure.REMOTE_ERROR, MessagingFailure.STOPPED);
+
+    private final Messaging messaging;
+    private final List<ServiceInstance> untried;
+    private final ByteBuffer payload;
+    private final Map<String, String> context;
+    private final InstanceChoice choice;
+    private final boolean repeatable;
+    private final LongSupplier nanos;
+    private final long deadlineNanos;
+    private final CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
+    private int tries;
+
+    private volatile @Nullable Attempt current;
+
+    /**
+     * A request that is in progress.
+     *
+     * @param last whether no other instance will be tried after it
+     */
+    private record Attempt(NodeId node, CompletionStage<ByteBuffer> request, boolean last) {
+
+        void cancel() {
+            request.toCompletableFuture().cancel(true);
+        }
+    }
+
+    /**
+     * A call.
+     *
+     * @param repeatable whether it is safe to handle the call twice
+     * @param nanos a clock that never goes back
+     */
+    ServiceCall(
+            Messaging messaging,
+            List<ServiceInstance> instances,
+            ByteBuffer payload,
+            Map<String, String> context,
+            Duration timeout,
+            InstanceChoice choice,
+            boolean repeatable,
+            LongSupplier nanos) {
+        this.messaging = messaging;
+        this.untried = new ArrayList<>(instances);
+        this.payload = payload;
+        this.context = context;
+        this.choice = choice;
+        this.repeatable = repeatable;
+        this.nanos = nanos;
+        this.deadlineNanos = nanos.getAsLong() + timeout.toNanos();
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task does not fail
+    CompletableFuture<ByteBuffer> start() {
+        result.whenComplete((reply, failure) -> propagateCancel());
+        attempt();
+        return result;
+    }
+
+    private void propagateCancel() {
+        Attempt attempt = current;
+        if (result.isCancelled() && attempt != null) {
+            attempt.cancel();
+        }
+    }
+
+    /** A node may be gone. It takes seconds until that is certain, and a repeatable call does not wait for it. Any thread. */
+    void onSuspected(NodeId node) {
+        Attempt attempt = current;
+        if (repeatable && attempt != null && attempt.node().equals(node) && !attempt.last()) {
+            attempt.cancel();
+        }
+    }
+
+    private void attempt() {
+        ServiceInstance instance = choice.choose(List.copyOf(untried));
+        untried.remove(instance);
+        tries++;
+        Duration remaining = Duration.ofNanos(Math.max(1_000_000, deadlineNanos - nanos.getAsLong()));
+        CompletionStage<ByteBuffer> request = messaging.request(
+                instance.node(), ServiceNames.address(instance.service()), payload, context, remaining);
+        current = new Attempt(instance.node(), request, untried.isEmpty() || tries == MAX_TRIES);
+        propagateCancel();
+        request.whenComplete((reply, failure) -> {
+            if (failure == null) {
+                result.complete(reply);
+            } else if (canRetry(failure)) {
+                retry();
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+    }
+
+    /** If the choice of the caller throws, the call fails with that. */
+    private void retry() {
+        try {
+            attempt();
+        } catch (RuntimeException | Error e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    private boolean canRetry(Throwable failure) {
+        return isRetryable(failure)
+                && !untried.isEmpty()
+                && tries < MAX_TRIES
+                && !result.isDone()
+                && nanos.getAsLong() < deadlineNanos;
+    }
+
+    private boolean isRetryable(Throwable failure) {
+        if (failure instanceof MessagingException of) {
+            return !FINAL.contains(of.failure()) && (repeatable || !of.mayHaveBeenHandled());
+        }
+        // This call cancelled the request itself, because the instance is suspected.
+        return failure instanceof CancellationException && repeatable;
+    }
+}

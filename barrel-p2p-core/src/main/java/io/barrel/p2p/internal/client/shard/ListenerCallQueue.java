@@ -1,0 +1,101 @@
+package io.barrel.p2p.internal.client.shard;
+
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A FIFO queue of listener calls with a bounded number of workers. It limits how many threads of a shared executor one
+ * method of one listener takes. A call that is already queued is not added again. Any thread.
+ */
+final class ListenerCallQueue {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.shard.CallQueue");
+
+    private final int maxWorkers;
+    private final Executor executor;
+    private final Set<Runnable> waiting = new LinkedHashSet<>();
+    private int workers;
+
+    /** Counts the starts of the node. A worker of an earlier start ends after its call. */
+    private int generation;
+
+    ListenerCallQueue(int maxWorkers, Executor executor) {
+        this.maxWorkers = maxWorkers;
+        this.executor = executor;
+    }
+
+    /** Adds a call. If the executor has been shut down and no worker is left, the call waits for {@link #restart}. */
+    void add(Runnable call) {
+        synchronized (this) {
+            if (!waiting.add(call)) {
+                return;
+            }
+        }
+        addWorker();
+    }
+
+    /** The node has started with a new executor. The former one may have dropped workers that had not begun. */
+    void restart() {
+        int calls;
+        synchronized (this) {
+            generation++;
+            workers = 0;
+            calls = waiting.size();
+        }
+        for (int i = 0; i < calls; i++) {
+            addWorker();
+        }
+    }
+
+    /** Whether calls wait although no worker is left, because the executor has been shut down. */
+    synchronized boolean isStalled() {
+        return workers == 0 && !waiting.isEmpty();
+    }
+
+    private void addWorker() {
+        int of;
+        synchronized (this) {
+            if (workers == maxWorkers) {
+                return;
+            }
+            workers++;
+            of = generation;
+        }
+        try {
+            executor.execute(() -> work(of));
+        } catch (RejectedExecutionException e) {
+            log.atDebug().setCause(e).log("The node stops, so a listener to shards gets no further thread");
+            synchronized (this) {
+                workers -= of == generation ? 1 : 0;
+            }
+        }
+    }
+
+    private void work(int of) {
+        for (Runnable call = next(of); call != null; call = next(of)) {
+            call.run();
+            // An interrupt was meant for that call.
+            Thread.interrupted();
+        }
+    }
+
+    private synchronized @Nullable Runnable next(int of) {
+        if (of != generation) {
+            return null;
+        }
+        Iterator<Runnable> calls = waiting.iterator();
+        if (!calls.hasNext()) {
+            workers--;
+            return null;
+        }
+        Runnable call = calls.next();
+        calls.remove();
+        return call;
+    }
+}

@@ -1,0 +1,128 @@
+package io.barrel.p2p.internal.client.shard;
+
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.state.claim.CallbackKind;
+import io.barrel.p2p.shard.ShardListener;
+import io.barrel.p2p.shard.ShardOptions;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Invokes the listener of one group, and logs calls that fail or time out. Each method has its own queue, so that
+ * {@code lost} does not wait behind slow calls of {@code releasing}. Any thread.
+ */
+final class ShardListenerInvoker {
+
+    /** The logger that the manual names. */
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.shard.OwnPartition");
+
+    /** The same problem of a group is logged once in this time, and at debug level otherwise. */
+    private static final long LOG_INTERVAL_MILLIS = 60_000;
+
+    /** A method of {@link ShardListener}. */
+    enum Method {
+        ACQUIRED,
+        RELEASING,
+        LOST
+    }
+
+    private final String name;
+    private final ShardOptions options;
+    private final Claims claims;
+    private final Map<Method, ListenerCallQueue> queues = new EnumMap<>(Method.class);
+    private final Map<String, Long> loggedAt = new HashMap<>();
+    private volatile boolean stopping;
+
+    ShardListenerInvoker(String name, ShardOptions options, Claims claims) {
+        this.name = name;
+        this.options = options;
+        this.claims = claims;
+        for (Method method : Method.values()) {
+            int threads = method == Method.ACQUIRED ? options.acquireThreads() : options.releaseThreads();
+            queues.put(method, new ListenerCallQueue(threads, task -> claims.execute(CallbackKind.SHARDS, task)));
+        }
+    }
+
+    long releaseMillis() {
+        return options.releaseTimeout().toMillis();
+    }
+
+    ListenerCallQueue queue(Method method) {
+        return Objects.requireNonNull(queues.get(method));
+    }
+
+    /** The node is about to stop. */
+    void stopping() {
+        stopping = true;
+    }
+
+    boolean isStopping() {
+        return stopping;
+    }
+
+    /** The node has started. */
+    void restart() {
+        stopping = false;
+        synchronized (loggedAt) {
+            loggedAt.clear();
+        }
+        queues.values().forEach(ListenerCallQueue::restart);
+    }
+
+    /** Calls a method of the listener. Returns false if it threw, which is logged. */
+    boolean call(Method method, int partition, Runnable call) {
+        try {
+            call.run();
+            return true;
+        } catch (RuntimeException | Error e) {
+            String word = method.name().toLowerCase(Locale.ROOT);
+            log.atLevel(shouldLog(word) ? Level.ERROR : Level.DEBUG)
+                    .setCause(e)
+                    .addKeyValue("shards", name)
+                    .addKeyValue("partition", partition)
+                    .log(
+                            "A listener to partition {} failed in {}, in the group {}. {}",
+                            partition,
+                            word,
+                            name,
+                            switch (method) {
+                                case ACQUIRED -> "Nobody serves the partition until another attempt succeeds";
+                                case RELEASING -> "The partition gets lost, and is handed over";
+                                case LOST -> "Its work may go on beside that of the next owner";
+                            });
+            return false;
+        }
+    }
+
+    /** A call of {@code releasing} has outlasted its timeout. */
+    void logTimeout(int partition) {
+        log.atLevel(shouldLog("timeout") ? Level.WARN : Level.DEBUG)
+                .addKeyValue("shards", name)
+                .addKeyValue("partition", partition)
+                .log(
+                        "Releasing partition {} of the group {} did not end within the release timeout of {} ms. The"
+                                + " partition gets lost and is handed over, so two nodes may work on it. Make releasing"
+                                + " faster, or raise ShardOptions.releaseTimeout",
+                        partition,
+                        name,
+                        releaseMillis());
+    }
+
+    private boolean shouldLog(String problem) {
+        long now = claims.now();
+        synchronized (loggedAt) {
+            Long last = loggedAt.get(problem);
+            if (last != null && now - last < LOG_INTERVAL_MILLIS) {
+                return false;
+            }
+            loggedAt.put(problem, now);
+            return true;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package io.barrel.p2p.internal.client.stream;
+
+import io.barrel.p2p.internal.protocol.stream.StreamChannel;
+import io.barrel.p2p.internal.protocol.stream.StreamFutures;
+import io.barrel.p2p.stream.PeerStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Writes a stream and blocks while the other side does not read. Some writes are under way while the application prepares the
+ * next one. For one thread at a time.
+ */
+final class PeerOutputStream extends OutputStream {
+
+    /** The most bytes of one write, and those after which it waits for them. */
+    private static final int MOST = 256 << 10;
+
+    /** For how many bytes a write counts at least, so that there are not too many small ones under way. */
+    private static final int LEAST = 1 << 10;
+
+    private final StreamChannel channel;
+    private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    private int underWay;
+    private boolean closed;
+
+    /** Whether a write was interrupted, so that bytes are missing. */
+    private boolean incomplete;
+
+    /** Whether a write failed after a part of it was sent. Who repeats it sends that part twice. */
+    private boolean torn;
+
+    PeerOutputStream(StreamChannel channel) {
+        this.channel = channel;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] content, int offset, int length) throws IOException {
+        Objects.checkFromIndexSize(offset, length, content.length);
+        if (closed) {
+            throw new IOException("this direction of the stream has been closed");
+        }
+        int done = 0;
+        try {
+            for (; done < length; done += MOST) {
+                send(ByteBuffer.wrap(content, offset + done, Math.min(MOST, length - done)));
+            }
+        } finally {
+            torn |= done > 0 && done < length;
+        }
+    }
+
+    private void send(ByteBuffer content) throws IOException {
+        if (underWay >= MOST || written.isCompletedExceptionally()) {
+            incomplete = true;
+            StreamFutures.await(written);
+            incomplete = false;
+            underWay = 0;
+        }
+        underWay += Math.max(LEAST, content.remaining());
+        written = channel.write(content);
+    }
+
+    /** Ends this direction of the stream. */
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // who wants to know calls PeerStream.finish
+    public void close() throws IOException {
+        if (!closed) {
+            closed = true;
+            if (incomplete || torn) {
+                // The other application must not take what it got for the whole.
+                channel.reset(PeerStream.FAILED);
+                return;
+            }
+            StreamFutures.await(written);
+            channel.finish();
+        }
+    }
+}

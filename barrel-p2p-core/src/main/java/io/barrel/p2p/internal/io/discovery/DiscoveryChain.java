@@ -1,0 +1,237 @@
+package io.barrel.p2p.internal.io.discovery;
+
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.discovery.DiscoveryBackend;
+import io.barrel.p2p.discovery.DnsDiscovery;
+import io.barrel.p2p.discovery.FileDiscovery;
+import io.barrel.p2p.discovery.StaticDiscovery;
+import io.barrel.p2p.internal.base.error.FileProblem;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Queries several backends in sequence. If one fails, only its own contacts are missing, and one line is logged; a
+ * failure that repeats is not logged again until it changes. An interrupt ends the backend that is running, not the
+ * chain.
+ *
+ * <p>Blocks as its backends do. Safe for use by any thread: each backend is called by one thread at a time.
+ */
+public final class DiscoveryChain {
+
+    /** The maximum number of contacts of one look-up. */
+    public static final int MAX_CONTACTS = 4_096;
+
+    /** How often a node calls {@link #renew}. */
+    public static final Duration RENEWAL = Duration.ofMinutes(10);
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.discovery.DiscoveryChain");
+
+    private final List<SerializedBackend> backends;
+    private final DeduplicatingFailureLog failures =
+            new DeduplicatingFailureLog(LoggerFactory.getLogger("io.barrel.p2p.discovery.DiscoveryChain"));
+    /** The backends that could not announce this node. */
+    private final Set<SerializedBackend> unannounced = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean overflowed;
+
+    /** A chain of those backends, which may be none. */
+    public DiscoveryChain(List<DiscoveryBackend> backends) {
+        this.backends = backends.stream().map(SerializedBackend::new).toList();
+    }
+
+    /** As {@link #contacts(Consumer)}, all at once. */
+    public List<Contact> contacts() {
+        List<Contact> contacts = new ArrayList<>();
+        contacts(contacts::add);
+        return contacts;
+    }
+
+    /**
+     * The contacts of all backends in their order, those behind DNS names last; each once, at most {@link #MAX_CONTACTS}. The
+     * same address under two names, or with and without a name, is two contacts: the name may be out of date.
+     *
+     * @param found receives each contact as soon as it is known, within this call
+     * @return why backends failed, by their names
+     */
+    public Map<String, String> contacts(Consumer<Contact> found) {
+        Map<String, String> failed = new LinkedHashMap<>();
+        Set<Contact> all = new HashSet<>();
+        Consumer<Contact> each = contact -> {
+            Objects.requireNonNull(contact, "a backend returned a null contact");
+            if (all.size() >= MAX_CONTACTS) {
+                overflow();
+            } else if (all.add(contact)) {
+                found.accept(contact);
+            }
+        };
+        for (SerializedBackend backend : backends) {
+            invoke(backend, "look-up of contacts", failed, target -> {
+                if (target instanceof IncrementalDiscovery incremental) {
+                    incremental.report(each);
+                } else {
+                    target.contacts().forEach(each);
+                }
+            });
+        }
+        for (SerializedBackend backend : backends) {
+            if (backend.backend() instanceof IncrementalDiscovery incremental) {
+                invoke(backend, "look-up of DNS names", failed, target -> incremental.resolve(each));
+            }
+        }
+        return failed;
+    }
+
+    /**
+     * Whether a look-up without contacts and failures proves that there is no other node. True for static lists and
+     * directories. DNS may list only nodes that are ready, and of other backends nothing is known.
+     */
+    public boolean isConclusive() {
+        return backends.stream()
+                .map(SerializedBackend::backend)
+                .allMatch(backend -> backend instanceof FileDiscovery
+                        || (backend instanceof StaticDiscovery list && !list.hasDnsNames()));
+    }
+
+    /** Whether a discovery directory lies outside this node's data directory, and so is shared with other nodes. */
+    public boolean hasDirectoryOutside(Path dataDir) {
+        return backends.stream()
+                .anyMatch(
+                        serialized -> serialized.backend() instanceof FileDiscovery files && !files.isWithin(dataDir));
+    }
+
+    /**
+     * Advice for the operator of a node that has found no contact, as a clause: where it has searched, or if nothing
+     * is configured, which settings would help.
+     */
+    public String adviceWhenAlone(Path dataDir) {
+        Path byDefault = dataDir.resolve("discovery").toAbsolutePath().normalize();
+        Set<String> configured = new LinkedHashSet<>();
+        for (SerializedBackend serialized : backends) {
+            if (!(serialized.backend() instanceof FileDiscovery files)) {
+                configured.add("the backend '" + serialized.backend().name() + "'");
+            } else if (!files.directory().equals(byDefault)) {
+                configured.add("the directory " + files.directory());
+            }
+        }
+        if (!configured.isEmpty()) {
+            return "it goes on looking in " + String.join(" and ", configured);
+        }
+        // Without the file backend, discovery.dir has no effect.
+        return "barrel.p2p.contact-nodes" + (backends.isEmpty() ? "" : " or barrel.p2p.discovery.dir")
+                + " would let it find others";
+    }
+
+    private void overflow() {
+        if (!overflowed) {
+            overflowed = true;
+            log.atWarn().log("More than {} contacts were found; the others are not tried", MAX_CONTACTS);
+        }
+    }
+
+    /** Announces this node through all backends. */
+    public void announce(Peer self) {
+        backends.forEach(backend -> announce(backend, self));
+    }
+
+    private void announce(SerializedBackend backend, Peer self) {
+        if (invoke(backend, "announcement", new LinkedHashMap<>(), target -> target.announce(self))) {
+            unannounced.remove(backend);
+        } else {
+            unannounced.add(backend);
+        }
+    }
+
+    /**
+     * Announces this node again: through backends that expect it from time to time, and through those where
+     * {@link #announce} failed.
+     */
+    public void renew(Peer self) {
+        for (SerializedBackend backend : backends) {
+            if (backend.backend() instanceof FileDiscovery || unannounced.contains(backend)) {
+                announce(backend, self);
+            }
+        }
+    }
+
+    /** Withdraws what {@link #announce} announced, in all backends. */
+    public void withdraw(NodeId self) {
+        unannounced.clear();
+        backends.forEach(
+                backend -> invoke(backend, "withdrawal", new LinkedHashMap<>(), target -> target.withdraw(self)));
+    }
+
+    /** Some of the endpoint files that were written a day or more before this node's own; at most 64 of each directory. */
+    public List<StaleEndpoint> outdated() {
+        List<StaleEndpoint> outdated = new ArrayList<>();
+        files(files -> outdated.addAll(files.outdated()));
+        return outdated;
+    }
+
+    /** Deletes an endpoint file of a node that is gone, unless it was written since. */
+    public void remove(StaleEndpoint outdated) {
+        files(files -> files.remove(outdated));
+    }
+
+    private void files(FileCall call) {
+        for (SerializedBackend backend : backends) {
+            if (backend.backend() instanceof FileDiscovery files) {
+                invoke(backend, "removal of old files", new LinkedHashMap<>(), target -> call.run(files));
+            }
+        }
+    }
+
+    /** The backends' names, in order. */
+    public List<String> backends() {
+        return backends.stream().map(backend -> backend.backend().name()).toList();
+    }
+
+    /** A class that one of these lacks is missing from the node; what another backend throws concerns only that backend. */
+    private static boolean isBuiltIn(DiscoveryBackend backend) {
+        return backend instanceof StaticDiscovery
+                || backend instanceof FileDiscovery
+                || backend instanceof DnsDiscovery;
+    }
+
+    private boolean invoke(
+            SerializedBackend backend,
+            String operation,
+            Map<String, String> failed,
+            SerializedBackend.BackendCall call) {
+        String name = backend.backend().name();
+        try {
+            backend.invoke(call);
+            failures.onSuccess(name, operation);
+            return true;
+        } catch (IOException | RuntimeException | LinkageError e) {
+            if (e instanceof LinkageError error && isBuiltIn(backend.backend())) {
+                throw error;
+            }
+            failures.onFailure(name, operation, e);
+            failed.put(name, operation + " failed: " + FileProblem.of(e));
+            return false;
+        } finally {
+            // An interrupt was meant for this backend, even if it came too late; the next one has its own time.
+            Thread.interrupted();
+        }
+    }
+
+    @FunctionalInterface
+    private interface FileCall {
+        void run(FileDiscovery files) throws IOException;
+    }
+}

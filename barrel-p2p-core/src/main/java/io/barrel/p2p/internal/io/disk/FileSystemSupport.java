@@ -1,0 +1,103 @@
+package io.barrel.p2p.internal.io.disk;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a POSIX file system supports, probed after a failure: those of Windows shares, Azure Files and WSL do not keep
+ * file modes, and some cannot fsync a directory. The resulting risk is logged once for each file system.
+ *
+ * @param keepsModes whether a file has the mode it is given
+ * @param forcesDirectories whether a directory can be flushed to the disk
+ */
+record FileSystemSupport(boolean keepsModes, boolean forcesDirectories) {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.disk.DiskLimits");
+
+    private static final Set<PosixFilePermission> OWNER_FILE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> OWNER_ONLY = EnumSet.of(
+            PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
+
+    /** At most one for each file system that a node has directories on. */
+    private static final Map<FileStore, FileSystemSupport> KNOWN = new ConcurrentHashMap<>();
+
+    /**
+     * The limits of the file system of a directory.
+     *
+     * @throws IOException if no file can be written there
+     */
+    static FileSystemSupport of(Path directory) throws IOException {
+        FileStore disk = Files.getFileStore(directory);
+        FileSystemSupport known = KNOWN.get(disk);
+        if (known != null) {
+            return known;
+        }
+        FileSystemSupport found = probe(directory);
+        if (KNOWN.putIfAbsent(disk, found) == null) {
+            found.warn(directory);
+        }
+        return found;
+    }
+
+    private static FileSystemSupport probe(Path directory) throws IOException {
+        Path probe = Files.createTempFile(
+                directory, "probe", SecureFiles.TEMPORARY, PosixFilePermissions.asFileAttribute(OWNER_FILE));
+        try {
+            Files.write(probe, new byte[1]);
+            try (FileChannel channel = FileChannel.open(probe, StandardOpenOption.WRITE)) {
+                channel.force(true);
+            }
+            return new FileSystemSupport(
+                    OWNER_ONLY.containsAll(Files.getPosixFilePermissions(probe)), canForce(directory));
+        } finally {
+            Files.delete(probe);
+        }
+    }
+
+    private static boolean canForce(Path directory) {
+        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+            channel.force(true);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private void warn(Path directory) {
+        if (!keepsModes && !forcesDirectories) {
+            log.atWarn()
+                    .addKeyValue("directory", directory)
+                    .log(
+                            "The file system of {} does not keep file modes and cannot flush a directory to the disk:"
+                                    + " everybody who can enter the directory can read and replace the node's keys, and"
+                                    + " a power failure may undo the last change of a key or pin",
+                            directory);
+        } else if (!keepsModes) {
+            log.atWarn()
+                    .addKeyValue("directory", directory)
+                    .log(
+                            "The file system of {} does not keep file modes: everybody who can enter the directory can"
+                                    + " read and replace the node's keys",
+                            directory);
+        } else if (!forcesDirectories) {
+            log.atWarn()
+                    .addKeyValue("directory", directory)
+                    .log(
+                            "The file system of {} cannot flush a directory to the disk: a power failure may undo the"
+                                    + " last change of a key or pin",
+                            directory);
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package io.barrel.p2p.internal.io.keys;
+
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.error.NodeStartException.Kind;
+import io.barrel.p2p.internal.base.error.FileProblem;
+import io.barrel.p2p.internal.io.disk.SecureFiles;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
+import io.barrel.p2p.security.CertificateSource;
+import io.barrel.p2p.security.KeyRotation;
+import io.barrel.p2p.security.NodeCertificate;
+import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.security.RotationResult;
+import io.barrel.p2p.wire.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The keys of a node on disk: its identity and its TLS certificate, each a pair of files in a directory of its own. Any
+ * thread may read, which never blocks; rotations block on the disk, one at a time. The caller of {@link #open} must
+ * hold the lock of the data directory.
+ */
+public final class NodeKeys implements KeyRotation {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.security.NodeKeys");
+
+    private final IdentityKeys identity;
+    private final CertificateHolder certificate;
+    private final NodeId node;
+
+    private NodeKeys(IdentityKeys identity, CertificateHolder certificate, NodeId node) {
+        this.identity = identity;
+        this.certificate = certificate;
+        this.node = node;
+    }
+
+    /**
+     * Finishes an interrupted rotation, then loads both key pairs, and creates those that are missing.
+     *
+     * @param keyDir where the identity is
+     * @param certDir where the certificate is, another directory
+     * @param source where the certificate comes from instead; null for that directory
+     * @param naming the node's name, which may depend on its identity; the subject of a new certificate
+     * @param clock dates new certificates and backups
+     * @param random makes new keys
+     * @throws NodeStartException if a pair is damaged, incomplete, mixed up, open to others or cannot be written
+     * @throws InvalidConfigurationException if both directories are the same
+     */
+    public static NodeKeys open(
+            Path keyDir,
+            Path certDir,
+            @Nullable CertificateSource source,
+            Function<PublicKey, NodeId> naming,
+            Clock clock,
+            SecureRandom random) {
+        return open(keyDir, certDir, source, naming, clock, random, new SecureFiles());
+    }
+
+    public static NodeKeys open(Path keyDir, Path certDir, NodeId node, Clock clock, SecureRandom random) {
+        return open(keyDir, certDir, node, clock, random, new SecureFiles());
+    }
+
+    public static NodeKeys open(
+            Path keyDir, Path certDir, NodeId node, Clock clock, SecureRandom random, SecureFiles files) {
+        return open(keyDir, certDir, null, identity -> node, clock, random, files);
+    }
+
+    private static NodeKeys open(
+            Path keyDir,
+            Path certDir,
+            @Nullable CertificateSource source,
+            Function<PublicKey, NodeId> naming,
+            Clock clock,
+            SecureRandom random,
+            SecureFiles files) {
+        files.openDirectory(keyDir);
+        if (source != null) {
+            IdentityKeys identity = new IdentityKeys(files, keyDir, clock, random);
+            return resigned(new NodeKeys(
+                    identity,
+                    new SourcedCertificate(source),
+                    naming.apply(identity.identity().publicKey())));
+        }
+        files.openDirectory(certDir);
+        if (sameFile(keyDir, certDir)) {
+            throw new InvalidConfigurationException(
+                    "tls.cert-dir",
+                    certDir,
+                    "is also auth.key-dir, but both contain a node.key: set two different directories");
+        }
+        KeyPairFiles certificateFiles = FileCertificate.files(files, certDir);
+        certificateFiles.recover();
+        IdentityKeys identity = new IdentityKeys(files, keyDir, clock, random);
+        NodeId node = naming.apply(identity.identity().publicKey());
+        return resigned(new NodeKeys(identity, new FileCertificate(certificateFiles, node, clock, random), node));
+    }
+
+    private static NodeKeys resigned(NodeKeys keys) {
+        keys.resignSuccession();
+        return keys;
+    }
+
+    private static boolean sameFile(Path keyDir, Path certDir) {
+        try {
+            return Files.isSameFile(keyDir, certDir);
+        } catch (IOException e) {
+            throw new NodeStartException(
+                    Kind.DIRECTORY_NOT_WRITABLE,
+                    "The directories " + keyDir + " and " + certDir + " cannot be read: " + FileProblem.reason(e) + ".",
+                    "Make them readable and writable for the user the node runs as.",
+                    e);
+        }
+    }
+
+    /** The name that {@code naming} gave. */
+    public NodeId node() {
+        return node;
+    }
+
+    /** The identity in use. */
+    public NodeIdentity identity() {
+        return identity.identity();
+    }
+
+    /**
+     * To be called when a clock that was ahead has been corrected: what was signed meanwhile is signed again, so that
+     * peers that know an earlier key follow it. Blocks on the disk.
+     *
+     * @return whether there was anything to sign
+     */
+    public synchronized boolean resignSuccession() {
+        try {
+            return identity.resignSuccession(node);
+        } catch (IOException | NodeStartException e) {
+            log.atWarn()
+                    .setCause(e)
+                    .addKeyValue("node", node)
+                    .log(
+                            "The identity was rotated while the clock was ahead, and this cannot be signed again with"
+                                    + " the present time: pin the new key of {} on peers that know an earlier one",
+                            node);
+            return false;
+        }
+    }
+
+    /** When the file of the identity in use was written. */
+    public Instant identityCreatedAt() {
+        return identity.createdAt();
+    }
+
+    /** The certificate in use. */
+    public NodeCertificate certificate() {
+        return certificate.certificate();
+    }
+
+    /**
+     * Uses a new certificate that came from its source.
+     *
+     * @throws IllegalStateException if the certificate comes from the disk
+     */
+    public synchronized void replaceCertificate(NodeCertificate next) {
+        if (!(certificate instanceof SourcedCertificate sourced)) {
+            throw new IllegalStateException("The certificate of " + node + " is on its disk: rotate it");
+        }
+        sourced.replace(next);
+        log.atInfo()
+                .addKeyValue("node", node)
+                .addKeyValue("fingerprint", next.fingerprint())
+                .log("Took a new certificate from its source");
+    }
+
+    @Override
+    public synchronized RotationResult rotateIdentity() {
+        return change("rotation of the identity", "Rotated the identity", () -> identity.rotate(node));
+    }
+
+    @Override
+    public synchronized RotationResult rotateCertificate() {
+        return change("rotation of the certificate", "Rotated the certificate", certificate::rotate);
+    }
+
+    @Override
+    public synchronized RotationResult rollbackIdentity() {
+        return change("rollback of the identity", "Rolled back the identity", () -> identity.rollback(node));
+    }
+
+    @Override
+    public synchronized RotationResult rollbackCertificate() {
+        return change("rollback of the certificate", "Rolled back the certificate", certificate::rollback);
+    }
+
+    private RotationResult change(String what, String done, Change change) {
+        RotationResult result;
+        try {
+            result = change.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException("The " + what + " failed: " + e.getMessage(), e);
+        } catch (NodeStartException e) {
+            throw new UncheckedIOException(
+                    "The " + what + " failed: " + e.getMessage(), new IOException(e.remedy(), e));
+        }
+        log.atInfo()
+                .addKeyValue("node", node)
+                .addKeyValue("fingerprint", result.fingerprint())
+                .addKeyValue("backup", result.backupDir())
+                .log(done);
+        return result;
+    }
+
+    /** Replaces a pair of files. */
+    private interface Change {
+        RotationResult run() throws IOException;
+    }
+}

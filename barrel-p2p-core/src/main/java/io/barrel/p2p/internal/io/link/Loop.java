@@ -1,0 +1,45 @@
+package io.barrel.p2p.internal.io.link;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** The one thread that owns a node's protocol state. Tasks run in the order they were given. */
+public interface Loop extends Executor {
+
+    /** Whether the caller runs on this loop. */
+    boolean inLoop();
+
+    /** Monotonic milliseconds; only differences mean something. */
+    long now();
+
+    /** As {@link #now}, in microseconds, if the loop has a clock for them. */
+    default long nowMicros() {
+        return TimeUnit.MILLISECONDS.toMicros(now());
+    }
+
+    /** Runs a task on the loop after a delay in milliseconds, unless cancelled before. */
+    Cancellable schedule(Runnable task, long delayMillis);
+
+    /**
+     * The future that an application gets, which may wait for it. A loop that runs only while a test lets time pass returns one that does so.
+     *
+     * @param future completed because of this loop
+     */
+    default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return future;
+    }
+
+    /**
+     * Reports a fatal internal error, after which the node must stop; see {@link TransportConfig#failed}. Any thread.
+     * A simulated loop does nothing: only the test stops its nodes.
+     */
+    default void fail(Throwable cause) {}
+
+    /** A scheduled task that can be cancelled. */
+    interface Cancellable {
+
+        /** Cancels the task; does nothing if it has run. */
+        void cancel();
+    }
+}

@@ -1,0 +1,129 @@
+package io.barrel.p2p.internal.io.quic;
+
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
+import io.barrel.p2p.wire.AuthFailure;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * One log line for each handshake. A failure is logged as a warning once an hour for each peer and reason, because a
+ * node that cannot join tries again and again. Peers that are not authenticated can make handshakes fail at any rate,
+ * so there are at most {@link #MAX_WARNINGS} warnings a minute for one reason; the rest is logged at debug level, and
+ * counted in one warning when the minute ends. Confined to the loop.
+ */
+final class HandshakeLog {
+
+    /** Warnings of one reason within {@link #WINDOW_MILLIS}: enough to see who and why. */
+    static final int MAX_WARNINGS = 10;
+
+    /** From the first warning of a reason on. */
+    static final long WINDOW_MILLIS = 60_000;
+
+    /** How long further failures of a peer for the same reason are not logged as warnings. */
+    static final long REPEAT_MILLIS = 3_600_000;
+
+    private static final int MAX_REMEMBERED = 1_024;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.HandshakeLog");
+
+    /** Failures that are expected in a healthy cluster. */
+    private static final Set<AuthFailure> EXPECTED =
+            EnumSet.of(AuthFailure.SELF, AuthFailure.NAME_MISMATCH, AuthFailure.STALE_INCARNATION);
+
+    private final Loop loop;
+    private final Map<AuthFailure, Window> windows = new EnumMap<>(AuthFailure.class);
+    /** When each was last logged as a warning, oldest first. */
+    private final Map<WarningKey, Long> lastWarned = new LinkedHashMap<>();
+
+    /** A peer's failure of one kind; the peer is its host as long as its name is not known. */
+    private record WarningKey(String peer, AuthFailure reason, boolean byPeer) {}
+
+    /** What was seen of one reason since its window began. */
+    private static final class Window {
+        private int failures;
+    }
+
+    HandshakeLog(Loop loop) {
+        this.loop = loop;
+    }
+
+    void onCompleted(HandshakeReport report) {
+        AuthFailure failure = report.failure();
+        var line = log.atLevel(failure != null && shouldWarn(report, failure) ? Level.WARN : Level.DEBUG)
+                .addKeyValue("peer", report.node())
+                .addKeyValue("address", report.address())
+                .addKeyValue("incoming", report.incoming());
+        if (failure == null) {
+            line.addKeyValue("millis", TimeUnit.NANOSECONDS.toMillis(report.durationNanos()))
+                    .log("Authentication succeeded");
+        } else {
+            String peer = report.node() == null ? "" : report.node() + " at ";
+            line.addKeyValue("reason", failure.word())
+                    .addKeyValue("byPeer", report.byPeer())
+                    .log("Authentication failed with {}: {}", peer + report.address(), report.detail());
+        }
+    }
+
+    private boolean shouldWarn(HandshakeReport report, AuthFailure failure) {
+        // A node that refuses a peer by its own policies has nothing to fix; a node that is refused may have. Differing
+        // clocks are reported elsewhere for all peers together, unless the peer refused this node for that reason.
+        boolean expected = EXPECTED.contains(failure)
+                || ((failure == AuthFailure.REJECTED || failure == AuthFailure.TIMESTAMP_SKEW) && !report.byPeer());
+        return !expected && isDue(report, failure) && isWithinWindow(failure);
+    }
+
+    private boolean isDue(HandshakeReport report, AuthFailure failure) {
+        String peer =
+                report.node() == null ? report.address().host() : report.node().value();
+        WarningKey of = new WarningKey(peer, failure, report.byPeer());
+        Long before = lastWarned.get(of);
+        if (before != null && loop.now() - before < REPEAT_MILLIS) {
+            return false;
+        }
+        lastWarned.remove(of);
+        lastWarned.put(of, loop.now());
+        if (lastWarned.size() > MAX_REMEMBERED) {
+            lastWarned.remove(lastWarned.keySet().iterator().next());
+        }
+        return true;
+    }
+
+    /** Counts a failure and returns whether it is still logged as a warning. */
+    private boolean isWithinWindow(AuthFailure failure) {
+        Window window = windows.get(failure);
+        if (window == null) {
+            window = new Window();
+            windows.put(failure, window);
+            loop.schedule(() -> onWindowEnd(failure), WINDOW_MILLIS);
+        }
+        return ++window.failures <= MAX_WARNINGS;
+    }
+
+    private void onWindowEnd(AuthFailure failure) {
+        Window window = windows.remove(failure);
+        int suppressed = window == null ? 0 : window.failures - MAX_WARNINGS;
+        if (suppressed > 0) {
+            log.atWarn()
+                    .addKeyValue("reason", failure.word())
+                    .addKeyValue("suppressed", suppressed)
+                    .log(
+                            "Authentication failed {} more times within a minute for the same reason; each is logged at"
+                                    + " debug level",
+                            suppressed);
+        }
+    }
+
+    /** Ends every window: what was suppressed is logged before the loop stops. */
+    void close() {
+        List.copyOf(windows.keySet()).forEach(this::onWindowEnd);
+    }
+}

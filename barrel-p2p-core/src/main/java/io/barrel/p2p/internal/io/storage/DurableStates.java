@@ -1,0 +1,48 @@
+package io.barrel.p2p.internal.io.storage;
+
+import io.barrel.p2p.internal.protocol.replica.DurableState;
+import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import java.util.function.ToLongFunction;
+
+/** The combined synchronization status of the replicated states that are kept on disk. Any thread. */
+public record DurableStates(SyncView maps, SyncView reminders) {
+
+    /** Those of a node. */
+    public static DurableStates of(StateGateway node) {
+        return new DurableStates(
+                node.state(MapsReplica.NAME, DurableState.class).sync(),
+                node.state(ScheduleReplica.NAME, DurableState.class).sync());
+    }
+
+    /** What the log calls the content of a replicated state. */
+    public static String noun(String part) {
+        return part.equals(MapsReplica.NAME) ? "maps" : "reminders and jobs";
+    }
+
+    /** The phase of the one that is behind. */
+    public SyncView.Phase phase() {
+        return maps.phase().compareTo(reminders.phase()) < 0 ? maps.phase() : reminders.phase();
+    }
+
+    /** How much they hold, as a part of a sentence. */
+    public String counts() {
+        return (maps.entries() - maps.tombstones()) + " keys of maps, " + (reminders.entries() - reminders.tombstones())
+                + " reminders and jobs, and " + sum(SyncView::tombstones) + " removals";
+    }
+
+    /** The sum of one of their numbers. */
+    public long sum(ToLongFunction<SyncView> number) {
+        return number.applyAsLong(maps) + number.applyAsLong(reminders);
+    }
+
+    /** Why this node cannot be synchronized while one of them is full, and what to do. */
+    public String tooLarge() {
+        return "This node cannot hold the maps and reminders of its cluster: "
+                + maps.memory().exhaustedMessage()
+                + ". It stays unsynchronized, runs no jobs or reminders, and takes no hand-over, until it is restarted"
+                + " with more or entries are removed";
+    }
+}

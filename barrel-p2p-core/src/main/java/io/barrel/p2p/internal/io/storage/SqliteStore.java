@@ -1,0 +1,417 @@
+package io.barrel.p2p.internal.io.storage;
+
+import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.error.NodeStartException.Kind;
+import io.barrel.p2p.internal.base.error.FileProblem;
+import io.barrel.p2p.internal.io.disk.FullDisk;
+import io.barrel.p2p.internal.io.disk.SecureFiles;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.store.StoreException;
+import io.barrel.p2p.store.StoreException.Reason;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps entries in a SQLite database, {@code coordination.db}. The first entry creates it; no class of SQLite is loaded
+ * before that. After a failure it is opened again. A damaged file is renamed, and the entries that can be read from it
+ * are used.
+ */
+public final class SqliteStore implements EntryStore {
+
+    /** The name of its directory within the data directory. */
+    public static final String DIRECTORY = "store";
+
+    /** The name of the file. */
+    public static final String FILE = "coordination.db";
+
+    /** Where the header of a SQLite file has its "write version", and the greatest one that SQLite writes. */
+    private static final int WRITE_VERSION_OFFSET = 18;
+
+    private static final int MAX_WRITE_VERSION = 2;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SqliteStore");
+
+    private final Path directory;
+    private final Path file;
+    private final String software;
+    private final List<List<String>> migrations;
+    private final SecureFiles files = new SecureFiles();
+    private final SetAsideFiles setAside;
+    private @Nullable SqliteDatabase database;
+
+    /** Identifies the file that has the entries; null if there is none, or the platform has no such key. */
+    private @Nullable Object identity;
+
+    private long entries;
+
+    /**
+     * Creates a store. The directory is made with the first entry.
+     *
+     * @param clock gives the time for the names of files that are set aside
+     * @param software the version of this software, which is written into the file
+     */
+    public SqliteStore(Path directory, Clock clock, String software) {
+        this(directory, clock, software, List.of());
+    }
+
+    /** @param migrations the statements that lead from format 1 to 2, from 2 to 3, and so on */
+    SqliteStore(Path directory, Clock clock, String software, List<List<String>> migrations) {
+        this.directory = directory;
+        this.file = directory.resolve(FILE);
+        this.software = software;
+        this.migrations = migrations;
+        this.setAside = new SetAsideFiles(files, file, clock);
+    }
+
+    @Override
+    public synchronized StoredEntries load() {
+        if (Files.notExists(file)) {
+            return StoredEntries.NOTHING;
+        }
+        try {
+            StagedFile.clean(files, directory);
+            LoadedRows rows = read();
+            Path damaged = rows.isDamaged() ? setAsideDamaged() : null;
+            if (damaged != null) {
+                log.atError()
+                        .addKeyValue("filePath", damaged)
+                        .log(
+                                "{} was damaged and is now {}. {} entries could be read; nodes that have the others send them",
+                                file,
+                                damaged.getFileName(),
+                                rows.size());
+                rewrite(rows);
+            } else {
+                entries = rows.size();
+                // An earlier version leaves it when it is killed.
+                files.delete(SecureFiles.sibling(file, "-shm"));
+                if (open().hasLegacyLayout()) {
+                    rebuild(rows);
+                } else if (!rows.repairs().isEmpty()) {
+                    tryToAdd(rows.repairs().iterator());
+                }
+            }
+            return new StoredEntries(rows.entries(), damaged);
+        } catch (SQLException | IOException e) {
+            close();
+            throw unreadable(e);
+        }
+    }
+
+    private NodeStartException unreadable(Exception cause) {
+        String problem = "The file " + file + " cannot be opened: ";
+        if (isFull(cause)) {
+            return new NodeStartException(Kind.UNREADABLE_FILE, problem + "its disk is full.", FullDisk.REMEDY, cause);
+        }
+        return new NodeStartException(
+                Kind.UNREADABLE_FILE, problem + FileProblem.of(cause) + ".", remedy(cause), cause);
+    }
+
+    /** The file may be sound, and the only copy of its entries: no remedy gives it up. */
+    private String remedy(Exception cause) {
+        if (cause instanceof SQLException failure && failure.getErrorCode() == LoadedRows.BUSY) {
+            return "End the process that has it open, such as a SQLite client.";
+        }
+        boolean accessible = Stream.of(directory, file, SecureFiles.sibling(file, "-wal"))
+                .allMatch(path -> Files.notExists(path) || (Files.isReadable(path) && Files.isWritable(path)));
+        return accessible
+                ? "Check its disk, then start the node again."
+                : "Make " + directory + " and its files readable and writable for the user the node runs as.";
+    }
+
+    private boolean isFull(Exception cause) {
+        return StoreFiles.isFull(cause, file);
+    }
+
+    private LoadedRows read() throws SQLException, IOException {
+        LoadedRows rows = new LoadedRows();
+        try {
+            open().read(rows);
+        } catch (SQLException e) {
+            rows.expectDamage(e);
+            close();
+            salvage(rows);
+        }
+        return rows;
+    }
+
+    private void salvage(LoadedRows rows) throws SQLException, IOException {
+        SetAsideFiles.padTruncated(file);
+        try (SqliteDatabase damaged = SqliteDatabase.open(file)) {
+            damaged.read(rows);
+        } catch (SQLException e) {
+            rows.expectDamage(e);
+        }
+    }
+
+    /** Replaces the file by one with the present layout. If that fails, the node goes on with the former one. */
+    private void rebuild(LoadedRows rows) throws SQLException, IOException {
+        long before = bytes();
+        close();
+        try {
+            if (Files.exists(SecureFiles.sibling(file, "-wal"))) {
+                // SQLite would apply it to the new file.
+                throw new IOException("its log cannot be written into it");
+            }
+            StagedFile.write(files, file, StagedFile.store(software, StoreFiles.changes(rows.entries(), true)));
+            log.atInfo().log("{} was rebuilt: {} bytes before, {} now", file, before, bytes());
+        } catch (SQLException | IOException e) {
+            log.atWarn()
+                    .addKeyValue("filePath", file)
+                    .log(
+                            "{} could not be rebuilt: {}. Nothing is lost, but large values take more disk space. The"
+                                    + " next start tries again",
+                            file,
+                            isFull(e) ? "its disk is full" : e.getMessage());
+        }
+        open();
+    }
+
+    /** Renames the damaged file, so that the next entry creates another one; returns the new name. */
+    private Path setAsideDamaged() throws IOException {
+        close();
+        entries = 0;
+        identity = null;
+        return setAside.damaged();
+    }
+
+    /**
+     * Writes what could be read into another file at once, because the node may still fail to start, and finds only
+     * that file the next time. Entries without a key are left out: parts note there what holds for all of their entries.
+     */
+    private void rewrite(LoadedRows rows) {
+        if (rows.size() > 0) {
+            tryToAdd(StoreFiles.changes(rows.entries(), false));
+        }
+    }
+
+    /** Writes changes that the start does not depend on. */
+    private void tryToAdd(Iterator<NodeOutput.Keep> changes) {
+        try {
+            add(changes);
+        } catch (SQLException | IOException e) {
+            close();
+            log.atDebug().setCause(e).log("{} cannot be written yet", file);
+        }
+    }
+
+    /** Opens the file before it counts, because the count begins at zero with a new file. */
+    private void add(Iterator<NodeOutput.Keep> changes) throws SQLException, IOException {
+        int more = open().write(changes);
+        entries += more;
+    }
+
+    private SqliteDatabase open() throws SQLException, IOException {
+        if (database != null) {
+            return database;
+        }
+        if (Files.notExists(file)) {
+            // An empty file would make the next start depend on SQLite.
+            SqliteLibrary.require(file);
+            files.openDirectory(directory);
+            files.stage(file, new byte[0]);
+            files.forceDirectory(file);
+            entries = 0;
+        }
+        SqliteDatabase fresh = SqliteDatabase.open(file);
+        try {
+            bringUpToDate(fresh);
+        } catch (SQLException | IOException | RuntimeException e) {
+            fresh.closeAfter(e);
+            throw e;
+        }
+        identity = identity();
+        database = fresh;
+        return fresh;
+    }
+
+    private void bringUpToDate(SqliteDatabase fresh) throws SQLException, IOException {
+        int latest = 1 + migrations.size();
+        int format = fresh.format();
+        if (format == 0 && fresh.isEmpty()) {
+            fresh.create(software);
+            format = 1;
+        }
+        String writer = fresh.software(format);
+        if (writer == null) {
+            throw LoadedRows.damage("no version has written the format " + format);
+        }
+        if (format > latest) {
+            throw new NodeStartException(
+                    Kind.UNREADABLE_FILE,
+                    "The file " + file + " was written by version " + writer + ", and version " + software
+                            + " cannot read it.",
+                    "Start version " + writer + " or a later one.",
+                    null);
+        }
+        if (format < latest) {
+            setAside.copy(fresh, format);
+        }
+        for (int next = format; next < latest; next++) {
+            migrate(fresh, next + 1);
+        }
+    }
+
+    /** Changes the format. If that fails, it is a defect of this software, and must not count as damage. */
+    private void migrate(SqliteDatabase fresh, int format) throws SQLException {
+        try {
+            fresh.migrate(format, software, migrations.get(format - 2));
+        } catch (SQLException e) {
+            throw new SQLException("it cannot be brought to format " + format + ": " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public synchronized boolean write(Collection<NodeOutput.Keep> changes) {
+        try {
+            if (identity != null && !identity.equals(identity())) {
+                close();
+                if (Files.exists(file)) {
+                    setAside.damaged();
+                }
+                identity = null;
+                log.atError()
+                        .addKeyValue("filePath", file)
+                        .log("{} was deleted or replaced while the node runs. All entries are written again", file);
+                return false;
+            }
+            add(changes.iterator());
+            return true;
+        } catch (SQLException e) {
+            close();
+            if (!isDamage(e)) {
+                throw failure(e.getMessage(), e);
+            }
+            return recover(e);
+        } catch (IOException e) {
+            throw failure(FileProblem.of(e), e);
+        } catch (NodeStartException e) {
+            throw StoreFiles.failure(file, e);
+        } catch (RuntimeException | Error e) {
+            // A part of the changes must not become part of the next transaction.
+            close();
+            throw e;
+        }
+    }
+
+    @Override
+    public synchronized Path setAside(String part, List<ReplicaEntry> aside) {
+        try {
+            files.openDirectory(directory);
+            return setAside.entries(software, StoreFiles.changes(Map.of(part, aside), true));
+        } catch (SQLException e) {
+            throw failure(e.getMessage(), e);
+        } catch (IOException e) {
+            throw failure(FileProblem.of(e), e);
+        } catch (NodeStartException e) {
+            throw StoreFiles.failure(file, e);
+        }
+    }
+
+    @Override
+    public synchronized void backup(Path to) {
+        boolean wasOpen = database != null;
+        try {
+            if (identity != null && !identity.equals(identity())) {
+                throw new IOException(file + " was deleted or replaced, and the next change writes it again");
+            }
+            StagedFile.write(files, to, open()::copyTo);
+        } catch (SQLException | IOException | NodeStartException e) {
+            throw StoreFiles.failure(to, e);
+        } finally {
+            if (!wasOpen) {
+                // The node may have stopped meanwhile.
+                close();
+            }
+        }
+    }
+
+    /** Identifies the file, whatever its name is; null if there is none. */
+    private @Nullable Object identity() {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        } catch (IOException e) {
+            return null;
+        }
+    }
+
+    /** SQLite also reports a file as read-only if its header is damaged. The file must be closed. */
+    private boolean isDamage(SQLException failure) {
+        return LoadedRows.isDamage(failure)
+                || (failure.getErrorCode() == LoadedRows.READ_ONLY && headerForbidsWrites());
+    }
+
+    private boolean headerForbidsWrites() {
+        try (InputStream header = Files.newInputStream(file)) {
+            header.skipNBytes(WRITE_VERSION_OFFSET);
+            return header.read() > MAX_WRITE_VERSION;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private boolean recover(SQLException damage) {
+        try {
+            Path damaged = setAsideDamaged();
+            log.atError()
+                    .setCause(damage)
+                    .addKeyValue("filePath", damaged)
+                    .log("{} was damaged and is now {}. All entries are written again", file, damaged.getFileName());
+            return false;
+        } catch (IOException e) {
+            throw failure(FileProblem.of(e), e);
+        }
+    }
+
+    private StoreException failure(@Nullable String problem, Exception cause) {
+        if (isFull(cause)) {
+            return new StoreException(
+                    Reason.DISK_FULL,
+                    "The disk of " + file + " is full. Free some space; the node then goes on by itself.",
+                    cause);
+        }
+        return new StoreException(
+                Reason.FAILED,
+                file + " cannot be written: " + problem + ". Look at the disk and at its permissions; the node tries"
+                        + " again by itself.",
+                cause);
+    }
+
+    @Override
+    public synchronized long entries() {
+        return entries;
+    }
+
+    @Override
+    public synchronized long bytes() {
+        return file.toFile().length()
+                + SecureFiles.sibling(file, "-wal").toFile().length();
+    }
+
+    @Override
+    public synchronized void close() {
+        SqliteDatabase open = database;
+        database = null;
+        if (open != null) {
+            try {
+                open.close();
+            } catch (SQLException e) {
+                log.atDebug().setCause(e).log("{} could not be closed", file);
+            }
+        }
+    }
+}

@@ -1,0 +1,282 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.internal.node.NodeOutput.HandedOver.Outcome;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes sure that a stopping node does not hold the only copy of its durable states (docs/protocol.md, Hand-over). It
+ * syncs them with one member after the other, until one that stays has stored the result. The candidates are the
+ * members that it knew when it left the overlay, which may have been long before. After them it tries its contacts.
+ */
+final class HandOverProtocol {
+
+    /** How many members are asked at most. */
+    private static final int MAX_CANDIDATES = 128;
+
+    /** How many of them are dialled at once. */
+    private static final int MAX_CONCURRENT_DIALS = 16;
+
+    /** How many contacts are asked at most. */
+    private static final int MAX_SEARCHES = 16;
+
+    private static final long TICK_MILLIS = 250;
+
+    /** After this timeout the next member is tried. It doubles each time, so that a slow one eventually has time. */
+    private static final long INITIAL_TIMEOUT_MILLIS = 1_000;
+
+    /** How long contacts may take to answer. The last node of a cluster waits this long if it has silent ones. */
+    private static final long CONTACT_TIMEOUT_MILLIS = 2_000;
+
+    private final NodeId self;
+    private final ReplicatedStates states;
+    private final NodeLinks links;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
+
+    /** The members that may take the entries, in the order in which they are asked. */
+    private final Map<NodeId, Peer> candidates = new LinkedHashMap<>();
+
+    private final Set<NodeId> dialled = new HashSet<>();
+
+    /** Those that were reached and have not taken the entries. */
+    private final Map<NodeId, Peer> declined = new LinkedHashMap<>();
+
+    /** The receipts of the current target, by the name of the state. */
+    private final Map<String, Receipt> receipts = new HashMap<>();
+
+    private @Nullable NodeId target;
+
+    /** A member that has the entries, but cannot confirm that it stays. */
+    private @Nullable NodeId unconfirmed;
+
+    /** The outcome if no member takes the entries. */
+    private Outcome failure = Outcome.NOBODY_STAYS;
+
+    private boolean active;
+    private long deadline;
+    private long lastResponseAt;
+    private long responseTimeout;
+
+    /** When the search for a contact ends; 0 if none is under way. */
+    private long searchUntil;
+
+    private int searches;
+
+    HandOverProtocol(
+            NodeId self,
+            ReplicatedStates states,
+            NodeLinks links,
+            Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
+        this.self = self;
+        this.states = states;
+        this.links = links;
+        this.effects = effects;
+    }
+
+    /** Collects the candidates: the node is about to leave the overlay, and to clear its views. */
+    void collectCandidates(List<Peer> neighbours, Roster roster) {
+        candidates.clear();
+        neighbours.forEach(peer -> candidates.put(peer.node(), peer));
+        addCandidates(roster, MemberStatus::isPresent);
+        // A network partition may have healed a moment ago.
+        addCandidates(roster, status -> status == MemberStatus.DEAD);
+        failure = roster.count(MemberStatus.DEAD) > 0 ? Outcome.UNREACHABLE : Outcome.NOBODY_STAYS;
+    }
+
+    private void addCandidates(Roster roster, Predicate<MemberStatus> which) {
+        for (Member member : roster.members()) {
+            if (which.test(member.status()) && !member.node().equals(self) && candidates.size() < MAX_CANDIDATES) {
+                candidates.putIfAbsent(member.node(), new Peer(member.node(), member.address()));
+            }
+        }
+    }
+
+    void begin(long timeoutMillis, long now) {
+        states.refuseWrites();
+        active = true;
+        deadline = now + timeoutMillis;
+        responseTimeout = INITIAL_TIMEOUT_MILLIS;
+        if (candidates.isEmpty()
+                && !states.durable().stream().allMatch(state -> state.sync().hasBeenSynchronized())) {
+            // It has not found out whether there are other members.
+            failure = Outcome.UNREACHABLE;
+        }
+        if (states.durable().stream().allMatch(state -> state.sync().entries() == 0)) {
+            end(Outcome.EMPTY, null);
+        } else {
+            effects.schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, timeoutMillis));
+            proceed(now);
+        }
+    }
+
+    /** A link is up. */
+    void onLinked(NodeId peer, long now) {
+        if (dialled.remove(peer)) {
+            proceed(now);
+        }
+    }
+
+    /** A link has ended; {@code stopped} if the peer has closed it because it stops. */
+    void onUnlinked(NodeId peer, boolean stopped, long now) {
+        if (stopped) {
+            candidates.remove(peer);
+        }
+        if (peer.equals(target)) {
+            target = null;
+        }
+        proceed(now);
+    }
+
+    /** A dial has failed. */
+    void onConnectFailed(NodeId peer, long now) {
+        if (dialled.remove(peer) && candidates.remove(peer) != null) {
+            failure = failure == Outcome.REFUSED ? failure : Outcome.UNREACHABLE;
+            proceed(now);
+        }
+    }
+
+    /** A message of anti-entropy has arrived. */
+    void onSyncMessage(NodeId peer, long now) {
+        if (peer.equals(target)) {
+            lastResponseAt = now;
+        }
+    }
+
+    /** A replicated state has completed its sync with a member. */
+    void onStateHandedOver(String state, SyncOutput.HandedOver result, long now) {
+        NodeId peer = result.peer();
+        if (!active || !peer.equals(target)) {
+            return;
+        }
+        receipts.put(state, result.receipt());
+        if (receipts.size() < states.durable().size()) {
+            return;
+        }
+        target = null;
+        decline(peer);
+        switch (Collections.min(receipts.values())) {
+            case STORED -> end(Outcome.TAKEN, peer);
+            case RECEIVED -> unconfirmed = peer;
+            case REFUSED -> failure = Outcome.REFUSED;
+            case LEAVING -> {
+                // It has the entries on its disk too, which may go with it.
+            }
+        }
+        proceed(now);
+    }
+
+    void tick(long now) {
+        if (!active) {
+            return;
+        }
+        if (now >= deadline) {
+            abandon(Outcome.TIMED_OUT);
+            return;
+        }
+        effects.schedule(new NodeTimer.HandOver(), Math.min(TICK_MILLIS, deadline - now));
+        if (searchUntil != 0 && now >= searchUntil) {
+            abandon(failure);
+            return;
+        }
+        NodeId silent = target;
+        if (silent != null && now - lastResponseAt >= responseTimeout) {
+            responseTimeout *= 2;
+            target = null;
+            Peer last = candidates.remove(silent);
+            if (last != null) {
+                candidates.put(silent, last);
+            }
+            dial();
+            proceed(now);
+        }
+    }
+
+    /** Asks the next member that is linked, or dials some. */
+    private void proceed(long now) {
+        if (!active || target != null) {
+            return;
+        }
+        candidates.keySet().stream()
+                .filter(peer -> links.isLinked(peer) && !links.isCapable(peer, ClaimReplica.CAPABILITY))
+                .toList()
+                .forEach(this::decline);
+        NodeId next =
+                candidates.keySet().stream().filter(links::isLinked).findFirst().orElse(null);
+        if (next != null) {
+            target = next;
+            lastResponseAt = now;
+            receipts.clear();
+            states.sync(new SyncInput.HandOver(next), now);
+        } else if (unconfirmed != null || (candidates.isEmpty() && searchUntil == 0 && searches == MAX_SEARCHES)) {
+            abandon(failure);
+        } else if (!candidates.isEmpty()) {
+            dial();
+        } else if (searchUntil == 0) {
+            searches++;
+            searchUntil = now + CONTACT_TIMEOUT_MILLIS;
+            effects.emit(new NodeOutput.FindContact(List.copyOf(declined.values())));
+        }
+    }
+
+    private void decline(NodeId peer) {
+        Peer reached = candidates.remove(peer);
+        if (reached != null) {
+            declined.put(peer, reached);
+        }
+    }
+
+    /** The search for a contact has ended; null if none answered. */
+    void onContactFound(@Nullable Peer contact, long now) {
+        if (!active || searchUntil == 0) {
+            return;
+        }
+        searchUntil = 0;
+        if (contact == null) {
+            abandon(failure);
+            return;
+        }
+        // One that has declined may be found again under another address.
+        if (!declined.containsKey(contact.node())) {
+            candidates.put(contact.node(), contact);
+        }
+        proceed(now);
+    }
+
+    private void dial() {
+        for (Peer peer : List.copyOf(candidates.values())) {
+            if (dialled.size() < MAX_CONCURRENT_DIALS && !links.isLinked(peer.node()) && dialled.add(peer.node())) {
+                effects.connect(peer);
+            }
+        }
+    }
+
+    private void abandon(Outcome outcome) {
+        end(unconfirmed == null ? outcome : Outcome.TAKEN, unconfirmed);
+    }
+
+    private void end(Outcome outcome, @Nullable NodeId receiver) {
+        active = false;
+        effects.cancel(new NodeTimer.HandOver());
+        effects.emit(new NodeOutput.HandedOver(outcome, receiver));
+    }
+}

@@ -1,0 +1,98 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.event.PeerDown;
+import io.barrel.p2p.event.PeerUp;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.swim.RosterInput;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notifies the protocols of a node, in the order they need, of links that come up or go down, and of changes of the
+ * active view.
+ */
+final class LinkEventDispatcher {
+
+    private final MachineContext context;
+    private final NodeOverlay overlay;
+    private final NodeGossip gossip;
+    private final NodeRoster roster;
+    private final ReplicatedStates states;
+    private final NodeExchange exchange;
+
+    /** The peer whose link is lost because it has restarted, while the overlay learns of that. */
+    private @Nullable NodeId restarting;
+
+    /** For a node without links. */
+    LinkEventDispatcher(
+            MachineContext context,
+            NodeOverlay overlay,
+            NodeGossip gossip,
+            NodeRoster roster,
+            ReplicatedStates states,
+            NodeExchange exchange) {
+        this.context = context;
+        this.overlay = overlay;
+        this.gossip = gossip;
+        this.roster = roster;
+        this.states = states;
+        this.exchange = exchange;
+    }
+
+    void onLinked(NodeInput.Linked linked) {
+        Peer peer = linked.peer();
+        roster.enqueue(new RosterInput.Linked(peer.node(), linked.incarnation()));
+        // An edge over other nodes would be lost if one of them fails, and the peer would be suspected although it is
+        // well.
+        MembershipInput link = linked.over() == null
+                ? new MembershipInput.LinkUp(peer)
+                : new MembershipInput.ConnectFailed(peer.node(), false);
+        context.steps.addLater(() -> overlay.handle(link));
+        context.steps.addLater(() -> exchange.onLinked(peer.node(), linked.incarnation(), linked.over()));
+    }
+
+    void onRelinked(NodeInput.Relinked relinked) {
+        overlay.handle(new MembershipInput.Relinked(relinked.peer()));
+        if (relinked.lost()) {
+            gossip.handle(new GossipInput.LinkReplaced(relinked.peer()));
+        }
+        roster.enqueue(new RosterInput.Linked(relinked.peer(), relinked.incarnation()));
+        context.steps.addLater(() -> exchange.onLinkReplaced(relinked.peer(), relinked.incarnation(), relinked.over()));
+    }
+
+    /** If the peer has restarted, its former incarnation is gone, but the new one must not be suspected. */
+    void onUnlinked(NodeInput.Unlinked unlinked) {
+        restarting = unlinked.restarted() ? unlinked.peer() : null;
+        overlay.handle(new MembershipInput.LinkLost(unlinked.peer(), unlinked.loss()));
+        restarting = null;
+        context.steps.addLater(() -> exchange.onUnlinked(unlinked.peer()));
+    }
+
+    void onConnectFailed(NodeInput.ConnectFailed failed) {
+        overlay.handle(new MembershipInput.ConnectFailed(failed.peer(), failed.refused()));
+        context.steps.addLater(() -> exchange.onConnectFailed(failed.peer(), failed.refused(), failed.detail()));
+    }
+
+    /** The overlay has a new neighbour. */
+    void onNeighborUp(PeerUp up) {
+        context.steps.add(() -> gossip.handle(new GossipInput.NeighborUp(up.node())));
+        roster.enqueue(new RosterInput.NeighborUp(up.node()));
+        states.onNeighbourUp(up.node(), context.now);
+    }
+
+    /** The overlay has lost a neighbour. */
+    void onNeighborDown(PeerDown down) {
+        DownReason reason = down.node().equals(restarting) ? DownReason.DROPPED : down.reason();
+        if (reason != DownReason.SHUTDOWN) {
+            // While a node leaves, it still forwards broadcasts to its former neighbours, until the leave protocol
+            // ends.
+            context.steps.add(() -> gossip.handle(new GossipInput.NeighborDown(down.node())));
+        }
+        roster.enqueue(new RosterInput.NeighborDown(down.node(), reason));
+        states.enqueue(new ReplicaInput.NeighborDown(down.node()), context.now);
+    }
+}

@@ -1,0 +1,107 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.swim.RosterInput;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.List;
+
+/** Joins and leaves the cluster with all protocols of a node, in the required order. */
+final class MembershipLifecycle {
+
+    private final MachineContext context;
+    private final NodeOverlay overlay;
+    private final NodeGossip gossip;
+    private final NodeRoster roster;
+    private final ReplicatedStates states;
+    private final LeaveProtocol leaveProtocol;
+    private final HandOverProtocol handOver;
+    private boolean joined;
+    private List<NodeId> formerNeighbours = List.of();
+
+    /** Creates it for a node that does not take part yet. */
+    MembershipLifecycle(
+            MachineContext context,
+            NodeOverlay overlay,
+            NodeGossip gossip,
+            NodeRoster roster,
+            ReplicatedStates states,
+            LeaveProtocol leaveProtocol,
+            HandOverProtocol handOver) {
+        this.context = context;
+        this.overlay = overlay;
+        this.gossip = gossip;
+        this.roster = roster;
+        this.states = states;
+        this.leaveProtocol = leaveProtocol;
+        this.handOver = handOver;
+    }
+
+    /** Looks for a contact if the node takes part and has no neighbour. */
+    void seekContact() {
+        if (joined && overlay.membership().activeCount() == 0) {
+            overlay.handle(new MembershipInput.Start());
+        }
+    }
+
+    /** Handles an input of the overlay. Joining and leaving concern the whole node. */
+    void handle(MembershipInput input) {
+        boolean leaves = input instanceof MembershipInput.Leave;
+        boolean begins = input instanceof MembershipInput.Start || input instanceof MembershipInput.ContactReached;
+        if (leaves && joined) {
+            context.steps.runInOrder(leaveSteps());
+            return;
+        }
+        if (leaves) {
+            leaveProtocol.onLeaveRepeated();
+        }
+        if (begins && !joined) {
+            joined = true;
+            leaveProtocol.end(context.now);
+            gossip.begin();
+            roster.enqueue(new RosterInput.Start());
+            states.sync(new SyncInput.Started(), context.now);
+        }
+        overlay.handle(input);
+    }
+
+    /** The order of leaving. News must be broadcast while the node is in the overlay: former neighbours do not pass it on. */
+    private List<Runnable> leaveSteps() {
+        return List.of(
+                this::stopParts,
+                this::awaitLastBroadcasts,
+                this::announceLeave,
+                this::leaveOverlay,
+                this::beginFarewell);
+    }
+
+    /** Remembers the members for the hand-over, and has the parts write their last entries. */
+    private void stopParts() {
+        joined = false;
+        handOver.collectCandidates(overlay.neighbours(), roster.roster().view());
+        states.sync(new SyncInput.Left(), context.now);
+        gossip.handle(new GossipInput.Leaving());
+        states.enqueue(new StateInput.Leaving(), context.now);
+    }
+
+    private void awaitLastBroadcasts() {
+        // The parts have enqueued their broadcasts by now, so these run before the next step.
+    }
+
+    private void announceLeave() {
+        roster.handle(new RosterInput.Leave());
+    }
+
+    private void leaveOverlay() {
+        formerNeighbours = overlay.neighbours().stream().map(Peer::node).toList();
+        overlay.handle(new MembershipInput.Leave());
+    }
+
+    /** The other machines have learned by now that the neighbours are gone. */
+    private void beginFarewell() {
+        leaveProtocol.begin(formerNeighbours, context.now);
+    }
+}

@@ -1,0 +1,105 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.Gossip;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
+import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
+import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+
+/**
+ * Connects broadcasts with the other protocols of a node: they use the edges of the overlay, and carry the updates of
+ * the other protocols.
+ */
+final class NodeGossip {
+
+    /** The edge in a message of a peer that is not a neighbour, or no longer one. */
+    private static final long NO_EDGE = 0;
+
+    private final MachineContext context;
+    private final NodeId self;
+    private final HyParView membership;
+    private final Plumtree gossip;
+    private final OriginValidator origins;
+    private final Consumer<Broadcast> internalBroadcasts;
+
+    /**
+     * Creates it without broadcasts.
+     *
+     * @param internalBroadcasts gets broadcasts of other nodes on internal topics, as a step of their own
+     */
+    NodeGossip(MachineContext context, HyParView membership, Consumer<Broadcast> internalBroadcasts) {
+
+        this.context = context;
+        this.self = context.settings.self().node();
+        this.membership = membership;
+        this.internalBroadcasts = internalBroadcasts;
+        this.gossip = new Plumtree(
+                self,
+                context.settings.gossip(),
+                context.ports.random(),
+                context.ports.links()::isCongested,
+                context.effects.nested(this::frame, timer -> timer, this::apply));
+        this.origins =
+                new OriginValidator(self, gossip, context.settings.gossip().cacheAge(), context.effects::emit);
+    }
+
+    Plumtree tree() {
+        return gossip;
+    }
+
+    /** The node takes part from now on. */
+    void begin() {
+        origins.begin(context.now);
+    }
+
+    void handle(GossipInput input) {
+        gossip.handle(input, context.now);
+    }
+
+    /** Publishes a broadcast, after the current step. */
+    void publish(String topic, ByteBuffer payload) {
+        context.steps.add(() -> gossip.handle(new GossipInput.Publish(topic, payload), context.now));
+    }
+
+    void onReceived(NodeId from, GossipFrame frame) {
+        OptionalLong edge = membership.edge(from);
+        boolean known = edge.isPresent() && edge.getAsLong() == frame.edge();
+        if (!known && frame.edge() != NO_EDGE) {
+            membership.handle(new MembershipInput.UnknownEdge(from, frame.edge()), context.now);
+        }
+        GossipMessage message = frame.message();
+        if (!known && message instanceof GossipMessage.Prune) {
+            return;
+        }
+        if (message instanceof GossipMessage.Push push) {
+            origins.receive(from, push, context.now);
+        } else {
+            gossip.handle(new GossipInput.Received(from, message), context.now);
+        }
+    }
+
+    private GossipFrame frame(NodeId to, GossipMessage message) {
+        return new GossipFrame(membership.edge(to).orElse(NO_EDGE), message);
+    }
+
+    private void apply(GossipOutput output) {
+        if (!(output instanceof GossipOutput.Deliver deliver)) {
+            throw new UnhandledCaseException(output);
+        }
+        Broadcast broadcast = deliver.broadcast();
+        if (!broadcast.topic().startsWith(Gossip.RESERVED_PREFIX)) {
+            context.effects.emit(deliver);
+        } else if (!broadcast.origin().equals(self)) {
+            context.steps.add(() -> internalBroadcasts.accept(broadcast));
+        }
+    }
+}

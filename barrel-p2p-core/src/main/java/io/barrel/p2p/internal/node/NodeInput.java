@@ -1,0 +1,143 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.internal.protocol.ProtocolInput;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.swim.RosterOutput;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** An event that a node handles. */
+public sealed interface NodeInput extends ProtocolInput {
+
+    /** An event of the overlay. {@code Start} and {@code Leave} concern the whole node. */
+    record OfMembership(MembershipInput input) implements NodeInput {}
+
+    /**
+     * A link to a peer is up, and there was none.
+     *
+     * @param incarnation of the peer
+     * @param over the route over other nodes; null if the link is direct
+     */
+    record Linked(Peer peer, long incarnation, @Nullable Route over) implements NodeInput {}
+
+    /**
+     * The link to a peer was replaced by another: what was on its way on data lanes may be lost.
+     *
+     * @param incarnation of the peer, which may have a new one by now
+     * @param over the route over other nodes; null if the link is direct
+     * @param lost whether it had ended before, so that anything on its way may be lost
+     */
+    record Relinked(NodeId peer, long incarnation, @Nullable Route over, boolean lost) implements NodeInput {}
+
+    /**
+     * The last link to a peer ended.
+     *
+     * @param restarted whether the reason is that the peer came back with a newer incarnation
+     */
+    record Unlinked(NodeId peer, MembershipInput.Loss loss, boolean restarted) implements NodeInput {}
+
+    /**
+     * A peer could not be linked.
+     *
+     * @param refused whether one of the two nodes refused the other
+     * @param detail the reason, as text for people
+     */
+    record ConnectFailed(NodeId peer, boolean refused, String detail) implements NodeInput {}
+
+    /**
+     * A packet of a link over other nodes must be sent to the first of them.
+     *
+     * @param packet used during the call only
+     */
+    record Relay(Route route, ByteBuffer packet) implements NodeInput {}
+
+    /** This node advertises another address from now on. */
+    record AddressChanged(PeerAddress address) implements NodeInput {}
+
+    /** A message of a peer to which a link is up. */
+    record Received(Peer from, ProtocolMessage message) implements NodeInput {}
+
+    /**
+     * The application publishes a broadcast.
+     *
+     * @param topic a topic of the application
+     * @param payload must not be changed after this call
+     * @param context what listeners get in addition to the payload
+     */
+    record Publish(String topic, ByteBuffer payload, Map<String, String> context) implements NodeInput {
+
+        /** Without context. */
+        public Publish(String topic, ByteBuffer payload) {
+            this(topic, payload, Map.of());
+        }
+    }
+
+    /**
+     * This node gives commands to its replicated parts. Each leads to one {@link PartOutput.Answered}, before the call
+     * returns. What a part writes for several is broadcast together.
+     */
+    record Execute(List<StateCommand> commands) implements NodeInput {
+
+        /** A single command. */
+        public Execute(StateCommand command) {
+            this(List.of(command));
+        }
+    }
+
+    /** Entries that a state had on disk, all or a portion of them. Comes before {@code Start}. */
+    record Restored(String stateName, List<ReplicaEntry> entries) implements NodeInput {}
+
+    /** The entries on disk were lost: every state must write its entries again. */
+    record RewriteAll() implements NodeInput {}
+
+    /** All contacts were tried; see {@link SyncInput.ContactsTried}. */
+    record ContactsTried(ContactSearchResult result) implements NodeInput {}
+
+    /** An input for one durable state. */
+    record OfSync(String stateName, SyncInput input) implements NodeInput {}
+
+    /**
+     * This node has left and is about to end: it takes no more writes, and hands its durable states over. Leads to one
+     * {@link NodeOutput.HandedOver}.
+     */
+    record HandOver(long timeoutMillis) implements NodeInput {}
+
+    /** Answers {@link NodeOutput.FindContact}: a contact that is linked now, or null if none answered. */
+    record ContactFound(@Nullable Peer contact) implements NodeInput {}
+
+    /** An operator lifted the revocations of a node. */
+    record RevocationLifted(NodeId node) implements NodeInput {}
+
+    /** A {@link RosterOutput.Probe} ended. If it reached the node, {@link Linked} came before. */
+    record ProbeEnded(NodeId peer, boolean reached) implements NodeInput {}
+
+    /**
+     * A handshake carried the time of another node's clock.
+     *
+     * @param wallMillis milliseconds since 1970
+     * @param authenticated whether the node has proved its identity
+     */
+    record ClockRead(NodeId node, long wallMillis, boolean authenticated) implements NodeInput {}
+
+    /** This node is about to send its incarnation to another node; it must not be from the future. */
+    record CheckClock() implements NodeInput {}
+
+    /** The reason why others refused this node was removed: if it has no neighbour, it searches for a contact now. */
+    record SeekContact() implements NodeInput {}
+
+    /** A timer fired. */
+    record TimerFired(ProtocolTimer timer) implements NodeInput {}
+}

@@ -1,0 +1,398 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.NodeRevoked;
+import io.barrel.p2p.event.PeerDown;
+import io.barrel.p2p.event.PeerUp;
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.ProtocolInput;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipTimer;
+import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
+import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
+import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.relay.RelayMessage;
+import io.barrel.p2p.internal.protocol.relay.RelayTimer;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeTimer;
+import io.barrel.p2p.internal.protocol.rpc.MessageFrame;
+import io.barrel.p2p.internal.protocol.swim.RosterBroadcast;
+import io.barrel.p2p.internal.protocol.swim.RosterCodec;
+import io.barrel.p2p.internal.protocol.swim.RosterInput;
+import io.barrel.p2p.internal.protocol.swim.RosterOutput;
+import io.barrel.p2p.internal.protocol.swim.RosterReplica;
+import io.barrel.p2p.internal.protocol.swim.RosterTimer;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.Optional;
+
+/**
+ * Wires the protocols of one node together: HyParView supplies the neighbours to Plumtree and the roster, Plumtree
+ * carries the updates of the roster, and the roster supplies lost members to HyParView and addresses to messaging. It
+ * does no I/O and has no thread or clock.
+ *
+ * <p>The machines never call each other: an input from one to another is queued until the first has returned.
+ *
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
+ */
+public final class NodeMachine {
+
+    private final NodeId self;
+    private final Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects;
+    private final NodeOverlay overlay;
+    private final NodeGossip gossip;
+    private final NodeTime time;
+    private final NodeRoster roster;
+    private final ReplicatedStates states;
+    private final NodeExchange exchange;
+    private final MachineContext context;
+    private final StepQueue steps;
+    private long handled;
+    private final LeaveProtocol leaveProtocol;
+    private final HandOverProtocol handOver;
+    private final MembershipLifecycle lifecycle;
+    private final LinkEventDispatcher links;
+
+    /**
+     * A node that does nothing before {@link MembershipInput.Start} or {@link MembershipInput.ContactReached}.
+     *
+     * @param settings the identity of the node and the parameters of its machines
+     * @param ports what the machines need to know of their surroundings
+     * @param effects through which it acts
+     */
+    public NodeMachine(
+            NodeSettings settings, NodePorts ports, Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput> effects) {
+        this.self = settings.self().node();
+        this.effects = effects;
+        this.context = new MachineContext(settings, ports, effects);
+        this.steps = context.steps;
+        this.overlay = new NodeOverlay(context, this::onEvent);
+        this.gossip = new NodeGossip(context, overlay.membership(), this::onInternalBroadcast);
+        this.time = new NodeTime(settings, ports, effects::emit);
+        this.roster = new NodeRoster(context, time, gossip::publish, this::apply);
+        this.leaveProtocol = new LeaveProtocol(gossip.tree(), roster.roster(), ports.random(), effects);
+        this.states = new ReplicatedStates(
+                context,
+                time,
+                roster.roster(),
+                gossip::publish,
+                this::apply,
+                () -> overlay.membership().activeCount() > 0,
+                this::onHandedOver);
+        this.handOver = new HandOverProtocol(self, states, ports.links(), effects);
+        this.lifecycle = new MembershipLifecycle(context, overlay, gossip, roster, states, leaveProtocol, handOver);
+        this.exchange = new NodeExchange(context, time, roster.roster().view(), overlay.membership()::activeOrPending);
+        this.links = new LinkEventDispatcher(context, overlay, gossip, roster, states, exchange);
+    }
+
+    /** The overlay; not to be changed. */
+    public HyParView membership() {
+        return overlay.membership();
+    }
+
+    /** The broadcast tree; not to be changed. */
+    public Plumtree gossip() {
+        return gossip.tree();
+    }
+
+    /** The members; not to be changed. */
+    public RosterReplica roster() {
+        return roster.roster();
+    }
+
+    /** A replicated state; not to be changed. */
+    public <P extends ReplicatedState> P state(String name, Class<P> type) {
+        return states.state(name, type);
+    }
+
+    /** Whether a link to a node is in use: messages are under way with it, or went over it recently. */
+    public boolean isInUse(NodeId peer, long when) {
+        return exchange.isInUse(peer, when);
+    }
+
+    /** Whether a node has not acknowledged the messages that were sent to it. */
+    public boolean hasUnacked(NodeId peer) {
+        return exchange.hasUnacked(peer);
+    }
+
+    /** The utilization of the fullest queue to one address of one node, from 0 to 1. */
+    public double maxQueueUtilization() {
+        return exchange.maxQueueUtilization();
+    }
+
+    /** How many inputs it has handled, not counting messages of the application. */
+    public long handled() {
+        return handled;
+    }
+
+    /** The latest timestamp of this node's hybrid clock. */
+    public long latestTimestamp() {
+        return time.hybridClock().highWater();
+    }
+
+    /** Whether the roster and all replicated states have completed a sync with a neighbour. */
+    public boolean hasCompletedSync() {
+        return roster.roster().hasCompletedSync() && states.haveCompletedSync();
+    }
+
+    /**
+     * Handles an event. If one machine fails, the others still get what is meant for them.
+     *
+     * @param input the event
+     * @param when the time, in milliseconds of a clock that never goes back
+     * @throws RuntimeException the first failure of a machine: a defect
+     */
+    public void handle(ProtocolInput input, long when) {
+        context.now = when;
+        RuntimeException failure = null;
+        if (NodeExchange.isMessagingInput(input)) {
+            // Not a step of its own, for speed: there are many of these inputs, and no other step waits.
+            try {
+                dispatch(input);
+            } catch (RuntimeException e) {
+                failure = e;
+            }
+        } else {
+            handled++;
+            checkClock();
+            steps.add(() -> dispatch(input));
+        }
+        steps.drain(failure);
+    }
+
+    private void checkClock() {
+        NodeTime.Change change = time.check(context.now);
+        if (change == NodeTime.Change.SET_BACK) {
+            // The states first, so that a node that learns of the new incarnation from this one finds its services
+            // already.
+            states.enqueue(new StateInput.IncarnationChanged(time.incarnation(), true), context.now);
+            roster.enqueue(new RosterInput.ClockSetBack(time.incarnation()));
+        }
+        if (change != NodeTime.Change.NONE) {
+            // Which entries are from the future has changed, on this node or on others.
+            ReplicaTimer spread = new ReplicaTimer.Propagate();
+            roster.enqueue(new RosterInput.TimerFired(new RosterTimer.OfReplica(spread)));
+            states.enqueue(new ReplicaInput.TimerFired(spread), context.now);
+            // Contacts that refused this node because of its clock may accept it now.
+            steps.add(lifecycle::seekContact);
+        }
+    }
+
+    private void dispatch(ProtocolInput input) {
+        if (input instanceof NodeInput.Received received) {
+            onReceived(received.from(), received.message());
+        } else if (input instanceof ExchangeInput of) {
+            exchange.handle(of);
+        } else if (input instanceof NodeInput.TimerFired fired) {
+            onTimer(fired.timer());
+        } else if (input instanceof NodeInput.OfMembership of) {
+            lifecycle.handle(of.input());
+        } else if (input instanceof NodeInput.Publish publish) {
+            gossip.handle(new GossipInput.Publish(publish.topic(), publish.payload(), publish.context()));
+        } else if (input instanceof NodeInput.Linked linked) {
+            leaveProtocol.onLinked(linked.peer().node(), linked.over(), context.now);
+            links.onLinked(linked);
+            handOver.onLinked(linked.peer().node(), context.now);
+        } else if (input instanceof NodeInput.Relinked relinked) {
+            leaveProtocol.onLinked(relinked.peer(), relinked.over(), context.now);
+            links.onRelinked(relinked);
+        } else if (input instanceof NodeInput.Unlinked unlinked) {
+            leaveProtocol.onLost(unlinked.peer(), context.now);
+            links.onUnlinked(unlinked);
+            handOver.onUnlinked(unlinked.peer(), unlinked.loss() == MembershipInput.Loss.PEER_STOPPED, context.now);
+        } else if (input instanceof NodeInput.ConnectFailed failed) {
+            leaveProtocol.onLost(failed.peer(), context.now);
+            links.onConnectFailed(failed);
+            handOver.onConnectFailed(failed.peer(), context.now);
+        } else if (input instanceof NodeInput.Relay relay) {
+            exchange.relay(relay.route(), relay.packet());
+        } else if (input instanceof NodeInput.AddressChanged moved) {
+            overlay.handle(new MembershipInput.AddressChanged(moved.address()));
+            roster.enqueue(new RosterInput.AddressChanged(moved.address()));
+        } else if (input instanceof NodeInput.Execute execute) {
+            states.enqueue(execute.commands(), context.now);
+        } else if (input instanceof NodeInput.Restored restored) {
+            states.onRestored(restored, context.now);
+        } else if (input instanceof NodeInput.RewriteAll) {
+            states.enqueue(new ReplicaInput.RewriteAll(), context.now);
+        } else if (input instanceof NodeInput.ContactsTried tried) {
+            states.onContactsTried(tried, context.now);
+        } else if (input instanceof NodeInput.OfSync of) {
+            states.sync(of, context.now);
+        } else if (input instanceof NodeInput.HandOver begin) {
+            handOver.begin(begin.timeoutMillis(), context.now);
+        } else if (input instanceof NodeInput.ContactFound found) {
+            handOver.onContactFound(found.contact(), context.now);
+        } else if (input instanceof NodeInput.RevocationLifted lifted) {
+            states.enqueue(new StateInput.MemberChanged(lifted.node()), context.now);
+        } else if (input instanceof NodeInput.ClockRead read) {
+            time.onPeerClock(read.node(), read.wallMillis(), read.authenticated());
+        } else if (input instanceof NodeInput.SeekContact) {
+            lifecycle.seekContact();
+        } else if (input instanceof NodeInput.ProbeEnded ended) {
+            roster.enqueue(new RosterInput.ProbeEnded(ended.peer(), ended.reached()));
+        } else if (input instanceof NodeInput.CheckClock) {
+            // This input only makes the node check its clock.
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+    }
+
+    private void onTimer(ProtocolTimer timer) {
+        if (timer instanceof MembershipTimer of) {
+            overlay.handle(new MembershipInput.TimerFired(of));
+        } else if (timer instanceof GossipTimer of) {
+            gossip.handle(new GossipInput.TimerFired(of));
+        } else if (timer instanceof ExchangeTimer of) {
+            exchange.handle(new ExchangeInput.TimerFired(of));
+        } else if (timer instanceof RosterTimer of) {
+            roster.enqueue(new RosterInput.TimerFired(of));
+        } else if (timer instanceof NodeTimer.OfState of) {
+            states.onTimer(of, context.now);
+        } else if (timer instanceof NodeTimer.WakeState of) {
+            states.onWakeUp(of, context.now);
+        } else if (timer instanceof RelayTimer of) {
+            exchange.onTimer(of);
+        } else if (timer instanceof NodeTimer.HandOver) {
+            handOver.tick(context.now);
+        } else if (timer instanceof NodeTimer.Leave) {
+            leaveProtocol.onTimer(context.now);
+        } else {
+            throw new UnhandledCaseException(timer);
+        }
+    }
+
+    private void onReceived(Peer from, ProtocolMessage message) {
+        if (message instanceof MessageFrame of) {
+            exchange.handle(new ExchangeInput.Received(from.node(), of));
+        } else if (message instanceof MembershipMessage of) {
+            if (of instanceof MembershipMessage.Disconnect answer) {
+                leaveProtocol.onResponse(from.node(), answer, context.now);
+            }
+            overlay.handle(new MembershipInput.Received(from, of));
+        } else if (message instanceof GossipFrame of) {
+            gossip.onReceived(from.node(), of);
+        } else if (message instanceof ReplicaFrame of) {
+            onReplica(from.node(), of);
+        } else if (message instanceof RelayMessage of) {
+            exchange.onReceived(from.node(), of);
+        } else {
+            throw new UnhandledCaseException(message);
+        }
+    }
+
+    private void onReplica(NodeId from, ReplicaFrame frame) {
+        if (frame.wallMillis() != 0) {
+            time.onPeerClock(from, frame.wallMillis(), true);
+        }
+        if (frame.replica().equals(NodeRoster.ROSTER)) {
+            roster.enqueue(new RosterInput.Received(from, frame.message()));
+        } else {
+            handOver.onSyncMessage(from, context.now);
+            states.onReceived(from, frame, context.now);
+        }
+    }
+
+    /** A broadcast for the protocols of this node arrived. */
+    private void onInternalBroadcast(Broadcast broadcast) {
+        try {
+            if (broadcast.topic().equals(NodeRoster.ROSTER)) {
+                Optional<RosterBroadcast> update = RosterCodec.decode(broadcast.payload());
+                update.ifPresent(of -> roster.enqueue(new RosterInput.Delivered(broadcast.origin(), of)));
+            } else {
+                states.onBroadcast(broadcast, context.now);
+            }
+        } catch (MalformedInputException e) {
+            effects.emit(new NodeOutput.Refused(
+                    broadcast.origin(),
+                    "a broadcast to " + broadcast.topic() + ": " + e.getMessage(),
+                    Refusal.MALFORMED));
+        }
+    }
+
+    private void onHandedOver(String part, SyncOutput.HandedOver answer) {
+        handOver.onStateHandedOver(part, answer, context.now);
+    }
+
+    /** A node was revoked. If it is this one, it keeps running, whatever other nodes do. */
+    private void onRevoked(NodeId node) {
+        if (!node.equals(self)) {
+            MembershipInput refused = new MembershipInput.LinkLost(node, MembershipInput.Loss.REJECTED);
+            overlay.enqueue(refused);
+            states.enqueue(new StateInput.MemberChanged(node), context.now);
+        }
+        effects.emit(new NodeOutput.Revoked(node));
+    }
+
+    private void onEvent(NodeEvent event) {
+        effects.emit(new NodeOutput.Emit(event));
+        if (event instanceof PeerUp up) {
+            links.onNeighborUp(up);
+        } else if (event instanceof PeerDown down) {
+            links.onNeighborDown(down);
+        }
+    }
+
+    private void apply(RosterOutput output) {
+        if (output instanceof RosterOutput.Emit emit) {
+            onMemberEvent(emit.event());
+        } else if (output instanceof RosterOutput.Met met) {
+            overlay.enqueue(new MembershipInput.MemberReached(met.peer()));
+        } else if (output instanceof RosterOutput.Remember remember) {
+            overlay.enqueue(new MembershipInput.TrackLost(remember.peer()));
+        } else if (output instanceof RosterOutput.Forget forget) {
+            overlay.enqueue(new MembershipInput.UntrackLost(forget.node()));
+        } else if (output instanceof RosterOutput.KeepTombstones keep) {
+            states.enqueue(new StateInput.KeepTombstones(keep.keep()), context.now);
+        } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
+            time.adopt(adopt.incarnation());
+            effects.emit(adopt);
+            states.enqueue(new StateInput.IncarnationChanged(adopt.incarnation(), false), context.now);
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void apply(PartOutput output) {
+        if (output instanceof PartOutput.Emit emit) {
+            if (emit.event() instanceof NodeRevoked revoked) {
+                onRevoked(revoked.node());
+            }
+            effects.emit(new NodeOutput.Emit(emit.event()));
+        } else if (output instanceof PartOutput.KnownLater known) {
+            roster.enqueue(new RosterInput.HigherIncarnationSeen(known.incarnation()));
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void onMemberEvent(NodeEvent event) {
+        effects.emit(new NodeOutput.Emit(event));
+        if (event instanceof MemberDown down && down.left()) {
+            overlay.enqueue(new MembershipInput.Left(down.node()));
+            steps.add(() -> leaveProtocol.proceed(context.now));
+        }
+        NodeId member = event.subject();
+        if (member != null) {
+            states.enqueue(new StateInput.MemberChanged(member), context.now);
+        }
+    }
+}

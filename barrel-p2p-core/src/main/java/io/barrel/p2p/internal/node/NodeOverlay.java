@@ -1,0 +1,61 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
+import io.barrel.p2p.internal.protocol.hyparview.ViewState;
+import io.barrel.p2p.wire.Peer;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Connects the overlay with the other protocols of a node. */
+final class NodeOverlay {
+
+    private final MachineContext context;
+    private final HyParView membership;
+    private final Consumer<P2pEvent> events;
+
+    /**
+     * An overlay that is not joined.
+     *
+     * @param events takes events about neighbours
+     */
+    NodeOverlay(MachineContext context, Consumer<P2pEvent> events) {
+        this.context = context;
+        this.events = events;
+        this.membership = new HyParView(
+                context.settings.self(),
+                context.settings.membership(),
+                context.ports.membershipRandom(),
+                context.ports.proximity(),
+                context.ports.revocations()::isNodeRevoked,
+                context.effects.nested(this::apply));
+    }
+
+    HyParView membership() {
+        return membership;
+    }
+
+    /** The active peers. */
+    List<Peer> neighbours() {
+        return membership.views().active().stream().map(ViewState.Active::peer).toList();
+    }
+
+    void handle(MembershipInput input) {
+        membership.handle(input, context.now);
+    }
+
+    /** Passes an input of another protocol to the overlay, after the current step. */
+    void enqueue(MembershipInput input) {
+        context.steps.add(() -> handle(input));
+    }
+
+    private void apply(MembershipOutput output) {
+        if (output instanceof MembershipOutput.Emit emit) {
+            events.accept(emit.event());
+        } else {
+            context.effects.emit(output);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.internal.protocol.swim.RosterSelf;
+import io.barrel.p2p.membership.HyParViewConfig;
+import io.barrel.p2p.messaging.MessagingConfig;
+import io.barrel.p2p.relay.RelayConfig;
+import io.barrel.p2p.replica.PartConfig;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.roster.RosterConfig;
+import io.barrel.p2p.wire.Peer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The identity of a node, and the parameters of its machines.
+ *
+ * @param self its name and the address it advertises
+ * @param incarnation increased by each start
+ * @param metadata what it publishes about itself
+ * @param membership parameters of HyParView
+ * @param gossip parameters of Plumtree
+ * @param replica parameters of anti-entropy
+ * @param roster parameters of the roster
+ * @param messaging parameters of messages
+ * @param relay bounds of relaying
+ * @param withRoster whether it takes part in the roster; false only in experiments that need nothing but broadcasts
+ * @param maps names of the replicated maps it holds, 1 to 40 ASCII characters each
+ * @param keepAliveMillis how often a keep-alive is sent over a watched link that is silent
+ * @param idleMillis silence after which a watched link is lost
+ * @param maxClockDifferenceMillis by how much the clocks of two nodes may differ before something is refused
+ * @param parts options of replicated states, at most one of each type
+ * @param version of its software, which it publishes; null if it does not
+ */
+public record NodeSettings(
+        Peer self,
+        long incarnation,
+        Map<String, String> metadata,
+        HyParViewConfig membership,
+        GossipConfig gossip,
+        ReplicaConfig replica,
+        RosterConfig roster,
+        MessagingConfig messaging,
+        RelayConfig relay,
+        boolean withRoster,
+        List<String> maps,
+        long keepAliveMillis,
+        long idleMillis,
+        long maxClockDifferenceMillis,
+        List<PartConfig> parts,
+        @Nullable String version) {
+
+    /** The options of that type, or the defaults if there are none. */
+    public <C extends PartConfig> C options(Class<C> type, C defaults) {
+        return parts.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElse(defaults);
+    }
+
+    /** What the node publishes about itself in the roster. */
+    public RosterSelf rosterSelf() {
+        return new RosterSelf(self.node(), incarnation, self.address(), metadata, version);
+    }
+}

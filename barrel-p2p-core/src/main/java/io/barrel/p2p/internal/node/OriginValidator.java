@@ -1,0 +1,73 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes broadcasts from peers and checks their origin. A node that passes a broadcast on may lie about its origin,
+ * which cannot be detected. A node may not publish in the name of another, and no node may send this one a broadcast in
+ * its own name. After a restart, however, this node has forgotten what it published, and peers send it back for as long
+ * as they keep it.
+ */
+final class OriginValidator {
+
+    private final NodeId self;
+    private final Plumtree gossip;
+    private final long cacheAgeMillis;
+    private final Consumer<NodeOutput> outputs;
+    private OptionalLong joinedAt = OptionalLong.empty();
+
+    /**
+     * Creates it for a node that does not take part yet.
+     *
+     * @param cacheAge how long peers keep broadcasts to pass them on
+     */
+    OriginValidator(NodeId self, Plumtree gossip, Duration cacheAge, Consumer<NodeOutput> outputs) {
+        this.self = self;
+        this.gossip = gossip;
+        this.cacheAgeMillis = cacheAge.toMillis();
+        this.outputs = outputs;
+    }
+
+    /** The node takes part from now on. Does nothing if it already does. */
+    void begin(long now) {
+        if (joinedAt.isEmpty()) {
+            joinedAt = OptionalLong.of(now);
+        }
+    }
+
+    /** A peer sent a broadcast. */
+    void receive(NodeId from, Push push, long now) {
+        Refusal refusal = refusal(from, push, now);
+        if (refusal == null) {
+            gossip.handle(new GossipInput.Received(from, push), now);
+            return;
+        }
+        outputs.accept(new NodeOutput.Refused(from, "a broadcast in the name of " + push.origin(), refusal));
+        if (refusal == Refusal.ECHO) {
+            gossip.handle(new GossipInput.Echo(push.id()), now);
+        }
+    }
+
+    private @Nullable Refusal refusal(NodeId from, Push push, long now) {
+        boolean published = push.round() == 0;
+        if (!push.origin().equals(self)) {
+            return published && !push.origin().equals(from) ? Refusal.FORGED : null;
+        }
+        if (gossip.hasSeen(push.id())) {
+            return null;
+        }
+        return published || !mayBeEcho(now) ? Refusal.FORGED : Refusal.ECHO;
+    }
+
+    private boolean mayBeEcho(long now) {
+        return joinedAt.isPresent() && now - joinedAt.getAsLong() <= cacheAgeMillis;
+    }
+}

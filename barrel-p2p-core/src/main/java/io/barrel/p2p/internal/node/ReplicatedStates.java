@@ -1,0 +1,365 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.DurableState;
+import io.barrel.p2p.internal.protocol.replica.LwwMapState;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncPorts;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.protocol.swim.RosterReplica;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.claim.GroupScopes;
+import io.barrel.p2p.internal.state.claim.LeaderEvents;
+import io.barrel.p2p.internal.state.eviction.EvictionReplica;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.internal.state.revocation.RevocationReplica;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.service.ServiceReplica;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated states of a node apart from the roster, by name. An input is queued until the current step has
+ * returned, and each state gets it in a step of its own, so that a state that fails does not affect the others.
+ */
+final class ReplicatedStates {
+
+    private final MachineContext context;
+    private final Map<String, ReplicatedState> states = new LinkedHashMap<>();
+    private final BiConsumer<String, ByteBuffer> publish;
+    private final Consumer<PartOutput> others;
+    private final NodeId self;
+    private final NodeLinks links;
+    private final List<DurableState> durable = new ArrayList<>();
+    private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
+    private final BooleanSupplier hasNeighbours;
+    private final BooleanSupplier hasPeers;
+    private boolean refusesWrites;
+    private @Nullable StateCommand executing;
+
+    /** What states have written and not broadcast, by their names, while several commands are applied; else null. */
+    private @Nullable Map<String, BroadcastCoalescer> written;
+
+    /**
+     * Creates the replicated states of a node. A new one is one more line here.
+     *
+     * @param publish publishes a broadcast to a topic, after the current call
+     * @param others takes what the other protocols of the node must know
+     * @param hasNeighbours whether the overlay has an active peer
+     * @param handedOver takes the result of the hand-over of a state, with its name
+     */
+    ReplicatedStates(
+            MachineContext context,
+            NodeTime time,
+            RosterReplica roster,
+            BiConsumer<String, ByteBuffer> publish,
+            Consumer<PartOutput> others,
+            BooleanSupplier hasNeighbours,
+            BiConsumer<String, SyncOutput.HandedOver> handedOver) {
+        this.context = context;
+        NodeSettings settings = context.settings;
+        NodePorts ports = context.ports;
+        this.handedOver = handedOver;
+        this.publish = publish;
+        this.others = others;
+        this.links = ports.links();
+        this.self = settings.self().node();
+        this.hasNeighbours = hasNeighbours;
+        this.hasPeers =
+                () -> roster.view().count(MemberStatus.ALIVE) + roster.view().count(MemberStatus.SUSPECT) > 1;
+        if (settings.withRoster()) {
+            add(new RevocationReplica(
+                    ports.revocations(), settings.replica(), ports.random(), outputsOf(RevocationReplica.NAME)));
+            Function<HybridClock, StatePorts> portsWithClock = hybridClock -> new StatePorts(
+                    self,
+                    settings.incarnation(),
+                    hybridClock,
+                    time::millis,
+                    time::isTooFarAhead,
+                    node -> liveness(roster, ports, node),
+                    ports.random());
+            StatePorts of = portsWithClock.apply(time.hybridClock());
+            StatePorts ofData = portsWithClock.apply(time.dataClock());
+            ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);
+            SyncPorts sync = new SyncPorts(
+                    self,
+                    time::millis,
+                    ports.memory().data(),
+                    SyncPorts.MAX_TOMBSTONES,
+                    claim.arrivalTimeout().toMillis(),
+                    hasNeighbours,
+                    hasPeers);
+            add(new ServiceReplica(settings.replica(), of, outputsOf(ServiceReplica.NAME)));
+            Scope scope = settings.options(Scope.class, Scope.NONE);
+            ClaimReplica claims = new ClaimReplica(
+                    claim,
+                    new GroupScopes(scope, ScheduleReplica::isTopic),
+                    settings.replica(),
+                    of,
+                    new LeaderEvents(),
+                    outputsOf(ClaimReplica.NAME));
+            add(claims);
+            add(new ScheduleReplica(
+                    settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT),
+                    settings.replica(),
+                    ofData,
+                    sync,
+                    claims.view(),
+                    outputsOf(ScheduleReplica.NAME)));
+            add(new MapsReplica(settings.replica(), ofData, sync, outputsOf(MapsReplica.NAME)));
+            add(new EvictionReplica(settings.replica(), scope, of, outputsOf(EvictionReplica.NAME)));
+        }
+        for (String map : settings.maps()) {
+            add(new LwwMapState(
+                    map,
+                    settings.replica(),
+                    self,
+                    time.hybridClock(),
+                    ports.random(),
+                    outputsOf(LwwMapState.PREFIX + map)));
+        }
+    }
+
+    private void add(ReplicatedState state) {
+        states.put(state.name(), state);
+        if (state instanceof DurableState kept) {
+            durable.add(kept);
+        }
+    }
+
+    /** The states that are kept on disk; not to be changed. */
+    List<DurableState> durable() {
+        return durable;
+    }
+
+    /** Passes an input to the durable states. */
+    void sync(SyncInput input, long now) {
+        durable.forEach(state -> enqueue(state.name(), input, now));
+    }
+
+    /** Passes an input to one durable state. */
+    void sync(NodeInput.OfSync of, long now) {
+        enqueue(of.stateName(), of.input(), now);
+    }
+
+    /** Notifies the states that wait for other nodes at the start. */
+    void onContactsTried(NodeInput.ContactsTried tried, long now) {
+        SyncInput input = new SyncInput.ContactsTried(tried.result());
+        sync(input, now);
+        enqueue(ClaimReplica.NAME, input, now);
+    }
+
+    /** From now on the application cannot write to durable states: nobody would get what it writes. */
+    void refuseWrites() {
+        refusesWrites = true;
+    }
+
+    /** The effects of a part: its messages and timers carry its name. */
+    private Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> outputsOf(String name) {
+        return context.effects.nested(
+                (to, sent) -> new ReplicaFrame(name, sent.message(), 0, sent.state()),
+                timer -> new NodeTimer.OfState(name, timer),
+                output -> apply(name, output));
+    }
+
+    /** The state of a node in the roster; null if it has none or is revoked. */
+    private static @Nullable MemberLiveness liveness(RosterReplica roster, NodePorts ports, NodeId node) {
+        MemberLiveness standing = roster.liveness(node);
+        return standing == null || !ports.revocations().isNodeRevoked(node)
+                ? standing
+                : new MemberLiveness(standing.incarnation(), false, standing.suspected());
+    }
+
+    /** The state with that name and type; not to be changed. */
+    <P extends ReplicatedState> P state(String name, Class<P> type) {
+        ReplicatedState state = states.get(name);
+        if (state == null) {
+            throw new IllegalArgumentException("this node has no part " + name + ", only " + states.keySet());
+        }
+        return type.cast(state);
+    }
+
+    /** Whether each state has completed a sync with another node. */
+    boolean haveCompletedSync() {
+        return states.values().stream().allMatch(state -> state.hasCompletedSync() || state.capability() != null);
+    }
+
+    /** Passes an input to all states. */
+    void enqueue(StateInput input, long now) {
+        states.values().forEach(state -> context.steps.add(() -> state.handle(input, now)));
+    }
+
+    /** A node became a neighbour: the states that it supports are synced with it. */
+    void onNeighbourUp(NodeId node, long now) {
+        for (ReplicatedState state : states.values()) {
+            String capability = state.capability();
+            if (capability == null || links.isCapable(node, capability)) {
+                context.steps.add(() -> state.handle(new ReplicaInput.NeighborUp(node), now));
+            }
+        }
+    }
+
+    private void enqueue(String name, StateInput input, long now) {
+        ReplicatedState state = states.get(name);
+        if (state != null) {
+            context.steps.add(() -> state.handle(input, now));
+        }
+    }
+
+    /** Enqueues commands, and broadcasts what each state writes for them in as few messages as possible. */
+    void enqueue(List<StateCommand> commands, long now) {
+        if (commands.size() == 1) {
+            enqueue(commands.get(0), now);
+            return;
+        }
+        context.steps.add(() -> written = new LinkedHashMap<>());
+        commands.forEach(command -> enqueue(command, now));
+        context.steps.add(this::broadcast);
+    }
+
+    private void broadcast() {
+        Map<String, BroadcastCoalescer> batches = written == null ? Map.of() : written;
+        written = null;
+        batches.values().forEach(BroadcastCoalescer::flush);
+    }
+
+    private BroadcastCoalescer coalescer(String name) {
+        return new BroadcastCoalescer(BroadcastCoalescer.Policy.COMMANDS, broadcast -> apply(name, broadcast));
+    }
+
+    /** Enqueues a command of the application or an operator. It always gets a result, even if its state fails. */
+    void enqueue(StateCommand command, long now) {
+        ReplicatedState state = states.get(command.stateName());
+        if (state == null) {
+            complete(command, CommandResult.refused("this node has no part " + command.stateName()));
+            return;
+        }
+        if (refusesWrites && state instanceof DurableState && !command.isMandatory()) {
+            complete(command, CommandResult.STOPPING);
+            return;
+        }
+        context.steps.add(() -> {
+            executing = command;
+            try {
+                state.handle(new StateInput.Execute(command), now);
+            } finally {
+                if (executing != null) {
+                    complete(command, CommandResult.refused("this node could not carry it out; see its log"));
+                }
+            }
+        });
+    }
+
+    private void complete(StateCommand command, CommandResult result) {
+        executing = null;
+        context.effects.emit(new PartOutput.Answered(command, result));
+    }
+
+    /** A message of a neighbour arrived. Ignored if this node does not have that state. */
+    void onReceived(NodeId from, ReplicaFrame frame, long now) {
+        enqueue(frame.replica(), new ReplicaInput.Received(from, frame.message(), frame.state()), now);
+    }
+
+    /** What a state had on disk. Ignored if this version does not have that state. */
+    void onRestored(NodeInput.Restored restored, long now) {
+        enqueue(restored.stateName(), new ReplicaInput.Restored(self, restored.entries()), now);
+    }
+
+    void onTimer(NodeTimer.OfState timer, long now) {
+        enqueue(timer.stateName(), new ReplicaInput.TimerFired(timer.timer()), now);
+    }
+
+    void onWakeUp(NodeTimer.WakeState timer, long now) {
+        enqueue(timer.stateName(), new StateInput.WakeUp(), now);
+    }
+
+    /**
+     * A broadcast of another node arrived.
+     *
+     * @throws MalformedInputException if it contains no entries
+     */
+    void onBroadcast(Broadcast broadcast, long now) {
+        ReplicatedState state = states.get(broadcast.topic());
+        if (state != null) {
+            state.handle(
+                    new ReplicaInput.Delta(broadcast.origin(), ReplicaCodec.decodeEntries(broadcast.payload())), now);
+        }
+    }
+
+    /**
+     * Whether this is a durable state of a lone node. A broadcast would only keep its values a second time, in the
+     * cache
+     * of the gossip: a node that joins later gets them by anti-entropy.
+     */
+    private boolean isOnlyCopy(String name) {
+        return !hasNeighbours.getAsBoolean()
+                && states.get(name) instanceof DurableState state
+                && state.sync().phase() == SyncView.Phase.SYNCHRONIZED
+                && !hasPeers.getAsBoolean();
+    }
+
+    private void apply(String name, PartOutput output) {
+        if (output instanceof ReplicaOutput.Broadcast broadcast && written != null) {
+            broadcast.entries().forEach(written.computeIfAbsent(name, this::coalescer)::add);
+        } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
+            if (!isOnlyCopy(name)) {
+                publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
+            }
+        } else if (output instanceof ReplicaOutput.Keep keep) {
+            context.effects.emit(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+        } else if (output instanceof SyncOutput.TryContacts) {
+            context.effects.emit(output);
+        } else if (output instanceof SyncOutput.HandedOver result) {
+            context.steps.add(() -> handedOver.accept(name, result));
+        } else if (output instanceof SyncOutput of) {
+            context.effects.emit(new NodeOutput.OfSync(name, of));
+        } else if (output instanceof PartOutput.Wake wake) {
+            context.effects.schedule(new NodeTimer.WakeState(name), wake.delayMillis());
+        } else if (output instanceof PartOutput.Notify notify) {
+            StateInput notified = new StateInput.Notified(notify.notice());
+            states.keySet().stream()
+                    .filter(other -> !other.equals(name))
+                    .forEach(other -> enqueue(other, notified, context.now));
+            context.effects.emit(notify);
+        } else if (output instanceof PartOutput.Order order) {
+            enqueue(order.command(), context.now);
+        } else if (output instanceof PartOutput.Answered answered) {
+            complete(answered.command(), answered.answer());
+        } else if (output instanceof PartOutput.Refused refused) {
+            context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
+        } else {
+            others.accept(output);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package io.barrel.p2p.internal.protocol.handshake;
+
+import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.wire.NodeId;
+
+/** Which nodes and keys are revoked. Safe for use by any thread; never blocks. */
+public interface RevocationCheck {
+
+    /** Nothing is revoked. */
+    RevocationCheck NONE = new RevocationCheck() {
+        @Override
+        public boolean isNodeRevoked(NodeId node) {
+            return false;
+        }
+
+        @Override
+        public boolean isKeyRevoked(PublicKey key) {
+            return false;
+        }
+    };
+
+    /** Whether that name is revoked, whatever key it presents. */
+    boolean isNodeRevoked(NodeId node);
+
+    /** Whether that key is revoked, whatever name it is presented for. */
+    boolean isKeyRevoked(PublicKey key);
+}

@@ -1,0 +1,41 @@
+package io.barrel.p2p.internal.protocol.hyparview;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Peers that left, were refused or failed too often. Gossip about them is ignored for a while, so that shuffles do not
+ * bring them back. A peer that contacts this node itself, or joins again, is removed from here.
+ */
+final class DepartedPeers {
+
+    /** How many are remembered. Beyond that the oldest is forgotten, which costs no more than a failed dial. */
+    static final int MAX_SIZE = 256;
+
+    private final Map<NodeId, Long> until = new LinkedHashMap<>();
+
+    void add(NodeId node, long untilMillis) {
+        until.remove(node);
+        until.put(node, untilMillis);
+        if (until.size() > MAX_SIZE) {
+            until.remove(until.keySet().iterator().next());
+        }
+    }
+
+    void remove(NodeId node) {
+        until.remove(node);
+    }
+
+    boolean contains(NodeId node, long now) {
+        Long end = until.get(node);
+        if (end == null) {
+            return false;
+        }
+        if (end <= now) {
+            until.remove(node);
+            return false;
+        }
+        return true;
+    }
+}

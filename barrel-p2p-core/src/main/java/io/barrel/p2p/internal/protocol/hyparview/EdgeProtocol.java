@@ -1,0 +1,197 @@
+package io.barrel.p2p.internal.protocol.hyparview;
+
+import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.internal.protocol.hyparview.ActiveView.Neighbor;
+import io.barrel.p2p.internal.protocol.hyparview.EdgeProposals.Cause;
+import io.barrel.p2p.internal.protocol.hyparview.EdgeProposals.Proposal;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Disconnect;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Neighbor.Priority;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.NeighborReply;
+import io.barrel.p2p.internal.protocol.hyparview.PeerViews.Disposition;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How two nodes agree on an edge and on its end (docs/protocol.md, section 5). In the paper the active view is
+ * one-sided. Here a peer enters it only when an accepting reply with the random number of the proposed edge is sent or
+ * received, and a message about another edge changes nothing. So a late reply, or a disconnect of an edge that was
+ * replaced since, is harmless, and an edge that only one side knows ends when it is used.
+ */
+final class EdgeProtocol {
+
+    private final MembershipContext context;
+    private final PeerViews views;
+    private final ContactSearch contacts;
+    private final ActiveView active;
+    private final PassiveView passive;
+    private final ProximityOptimizer optimizer;
+    private final EdgeRequests requests;
+
+    EdgeProtocol(
+            MembershipContext context,
+            PeerViews views,
+            ContactSearch contacts,
+            ProximityOptimizer optimizer,
+            EdgeRequests requests) {
+        this.context = context;
+        this.views = views;
+        this.contacts = contacts;
+        this.active = views.active();
+        this.passive = views.passive();
+        this.optimizer = optimizer;
+        this.requests = requests;
+    }
+
+    /** Accepts a node that joins; true if it is new in the active view, so that other nodes should learn of it. */
+    boolean onJoin(Peer from, long edge, long now) {
+        views.onReturned(from.node());
+        Proposal local = requests.proposalTo(from.node());
+        if (winsTieBreak(local, edge)) {
+            return false;
+        }
+        return accept(from, edge, local, true, now);
+    }
+
+    void onNeighbor(Peer from, long edge, Priority priority, long now) {
+        views.onReturned(from.node());
+        Proposal local = requests.proposalTo(from.node());
+        if (winsTieBreak(local, edge)) {
+            return;
+        }
+        boolean wanted = local != null && local.isSent() && local.mayEvict();
+        if (priority == Priority.HIGH || wanted || active.contains(from.node()) || requests.hasFreeSlot(local)) {
+            accept(from, edge, local, false, now);
+            return;
+        }
+        Neighbor farther = priority == Priority.NEARER ? optimizer.replacementVictim(from.node()) : null;
+        if (farther != null) {
+            acceptInsteadOf(farther, from, edge, local, now);
+            return;
+        }
+        if (local != null && local.isSent()) {
+            requests.withdraw(local);
+        }
+        views.addPassive(from, now);
+        context.send(from.node(), new NeighborReply(edge, false));
+    }
+
+    /** If two proposals cross, the one with the smaller edge is answered and the other is not. */
+    private static boolean winsTieBreak(@Nullable Proposal local, long edge) {
+        return local != null && local.isSent() && Long.compareUnsigned(local.edge(), edge) < 0;
+    }
+
+    private boolean accept(Peer from, long edge, @Nullable Proposal local, boolean newcomer, long now) {
+        if (local != null) {
+            requests.withdraw(local);
+        }
+        boolean entered = views.addActive(from, edge, newcomer, now);
+        context.send(from.node(), new NeighborReply(edge, true));
+        return entered;
+    }
+
+    private void acceptInsteadOf(Neighbor farther, Peer from, long edge, @Nullable Proposal local, long now) {
+        if (local != null) {
+            requests.withdraw(local);
+        }
+        context.send(from.node(), new NeighborReply(edge, true, farther.peer()));
+        views.replaceActive(farther, null, from, edge, now);
+    }
+
+    void onNeighborReply(Peer from, long edge, boolean accepted, @Nullable Peer displaced, long now) {
+        Proposal local = requests.proposalTo(from.node());
+        if (local == null || !local.isSent() || local.edge() != edge) {
+            if (accepted && !active.hasEdge(from.node(), edge)) {
+                context.send(from.node(), new Disconnect(edge, Disconnect.Reason.UNKNOWN_EDGE));
+            }
+            return;
+        }
+        requests.withdraw(local);
+        if (!accepted) {
+            onRefused(local, from, now);
+            return;
+        }
+        Neighbor farther = local.cause() == Cause.OPTIMIZATION ? optimizer.replacementVictim(from.node()) : null;
+        if (farther != null && active.isFull()) {
+            views.replaceActive(farther, displaced, from, edge, now);
+        } else if (active.isFull() && !local.mayEvict()) {
+            views.addPassive(from, now);
+            context.send(from.node(), new Disconnect(edge, Disconnect.Reason.DROPPED));
+        } else {
+            views.addActive(from, edge, false, now);
+        }
+    }
+
+    private void onRefused(Proposal local, Peer by, long now) {
+        views.addPassive(by, now);
+        if (local.joinOnRefusal()) {
+            requests.joinInstead(by, now);
+            return;
+        }
+        passive.recordRefusal(by.node(), now);
+        if (local.cause() == Cause.JOIN) {
+            contacts.onFailed(now);
+        }
+    }
+
+    void onDisconnect(Peer from, long edge, Disconnect.Reason reason, long now) {
+        boolean leaving = reason == Disconnect.Reason.LEAVING;
+        Neighbor neighbor = views.neighborByEdge(from.node(), edge);
+        if (neighbor != null) {
+            views.removeActive(
+                    neighbor,
+                    leaving ? DownReason.GRACEFUL : DownReason.DROPPED,
+                    leaving ? Disposition.GONE : Disposition.KEPT,
+                    now);
+            return;
+        }
+        Proposal local = requests.proposalTo(from.node());
+        if ((local != null && local.isSent() && local.edge() != edge) || active.contains(from.node())) {
+            return;
+        }
+        if (local != null && leaving) {
+            requests.abandon(local, now);
+        } else if (local != null && local.isSent()) {
+            requests.withdraw(local);
+            onRefused(local, from, now);
+        }
+        if (leaving) {
+            views.onDeparted(from.node(), now);
+        }
+    }
+
+    void onLinkLost(NodeId peer, Loss loss, long now) {
+        Neighbor neighbor = active.get(peer);
+        if (neighbor != null) {
+            views.removeActive(neighbor, downReason(loss), disposition(loss), now);
+        } else if (disposition(loss) == Disposition.GONE) {
+            views.onDeparted(peer, now);
+        }
+        Proposal local = requests.proposalTo(peer);
+        if (local == null || !local.isSent()) {
+            return; // A proposal that has no link yet waits for the outcome of its own Connect.
+        }
+        requests.abandon(local, now);
+        if (loss == Loss.FAILED) {
+            requests.recordFailure(local, now);
+        }
+    }
+
+    private static DownReason downReason(Loss loss) {
+        return switch (loss) {
+            case FAILED -> DownReason.NODEDOWN;
+            case PEER_STOPPED -> DownReason.GRACEFUL;
+            case REJECTED -> DownReason.REJECTED;
+            case IDLE -> DownReason.DROPPED;
+        };
+    }
+
+    private static Disposition disposition(Loss loss) {
+        return switch (loss) {
+            case FAILED -> Disposition.FAILED;
+            case PEER_STOPPED, REJECTED -> Disposition.GONE;
+            case IDLE -> Disposition.KEPT;
+        };
+    }
+}

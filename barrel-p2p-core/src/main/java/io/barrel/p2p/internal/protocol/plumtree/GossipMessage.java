@@ -1,0 +1,57 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+
+/** The messages between two neighbours (Leitao, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007). */
+public sealed interface GossipMessage {
+
+    /** Max broadcasts that one message names. */
+    int MAX_IDS = 256;
+
+    /** A broadcast in full (GOSSIP in the paper). */
+    record Push(MessageId id, String topic, NodeId origin, int round, ByteBuffer payload, Map<String, String> context)
+            implements GossipMessage {
+
+        /** Copies the context. */
+        public Push {
+            context = Map.copyOf(context);
+        }
+
+        /** A broadcast without context. */
+        public Push(MessageId id, String topic, NodeId origin, int round, ByteBuffer payload) {
+            this(id, topic, origin, round, payload, Map.of());
+        }
+
+        /** A copy that has made that many hops. */
+        Push after(int hops) {
+            return new Push(id, topic, origin, hops, payload, context);
+        }
+    }
+
+    /** Broadcasts the sender has, at most {@link #MAX_IDS}. */
+    record IHave(List<Announcement> announcements) implements GossipMessage {
+
+        /** Copies the list. */
+        public IHave {
+            announcements = List.copyOf(announcements);
+        }
+    }
+
+    /** Makes the edge eager and asks for these broadcasts, at most {@link #MAX_IDS}; the list is empty to change the edge only. */
+    record Graft(List<MessageId> ids) implements GossipMessage {
+
+        /** Copies the list. */
+        public Graft {
+            ids = List.copyOf(ids);
+        }
+    }
+
+    /** Makes the edge lazy. */
+    record Prune() implements GossipMessage {}
+
+    /** A broadcast that the sender has, and the number of hops in which it got there. */
+    record Announcement(MessageId id, int round) {}
+}

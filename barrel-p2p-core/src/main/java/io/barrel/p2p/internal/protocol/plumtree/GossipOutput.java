@@ -1,0 +1,11 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+
+/** An action that the Plumtree machine asks for. */
+public sealed interface GossipOutput extends ProtocolOutput {
+
+    /** Deliver a broadcast to the subscribers of this node. Once for each broadcast. */
+    record Deliver(MessageId id, Broadcast broadcast) implements GossipOutput {}
+}

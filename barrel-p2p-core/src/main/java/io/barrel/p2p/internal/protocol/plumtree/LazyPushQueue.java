@@ -1,0 +1,64 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The lazy queue of Plumtree: batches the announcements to each peer, for a moment or until a message is full. */
+final class LazyPushQueue {
+
+    private final long delayMillis;
+    private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
+    private final Map<NodeId, Map<MessageId, Announcement>> queued = new LinkedHashMap<>();
+    private boolean scheduled;
+
+    LazyPushQueue(long delayMillis, Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
+        this.delayMillis = delayMillis;
+        this.effects = effects;
+    }
+
+    void add(NodeId peer, Announcement announcement) {
+        Map<MessageId, Announcement> toPeer = queued.computeIfAbsent(peer, key -> new LinkedHashMap<>());
+        toPeer.put(announcement.id(), announcement);
+        if (toPeer.size() >= GossipMessage.MAX_IDS) {
+            queued.remove(peer);
+            send(peer, toPeer);
+        } else if (!scheduled) {
+            scheduled = true;
+            effects.schedule(new GossipTimer.Flush(), delayMillis);
+        }
+    }
+
+    /** The peer has the broadcast, so it need not be announced to it. */
+    void drop(NodeId peer, MessageId id) {
+        Map<MessageId, Announcement> toPeer = queued.get(peer);
+        if (toPeer != null) {
+            toPeer.remove(id);
+        }
+    }
+
+    void removePeer(NodeId peer) {
+        queued.remove(peer);
+    }
+
+    /** The timer fired: sends everything. */
+    void flush() {
+        scheduled = false;
+        queued.forEach((peer, toPeer) -> {
+            if (!toPeer.isEmpty()) {
+                send(peer, toPeer);
+            }
+        });
+        queued.clear();
+    }
+
+    private void send(NodeId peer, Map<MessageId, Announcement> announcements) {
+        List<Announcement> all = new ArrayList<>(announcements.values());
+        effects.send(peer, new IHave(all));
+    }
+}

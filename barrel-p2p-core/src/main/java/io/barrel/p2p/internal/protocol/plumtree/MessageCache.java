@@ -1,0 +1,126 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Broadcasts kept for nodes that ask for them; bounded by age, bytes and number. */
+final class MessageCache {
+
+    /** The memory that a broadcast takes in addition to its payload, in bytes, roughly: its entry, id, topic and buffer. */
+    static final int OVERHEAD = 256;
+
+    /** How often one broadcast is sent to the same peer on request: an answer may be lost, but not every time. */
+    static final int MAX_RESENDS = 8;
+
+    private final long ageMillis;
+    private final long maxBytes;
+    private final Map<MessageId, CachedPush> cached = new HashMap<>();
+    private final Deque<CachedPush> eldestFirst = new ArrayDeque<>();
+    private long bytes;
+
+    /** A broadcast as it is passed on, and the peer it came from; null if it was published here. */
+    static final class CachedPush {
+
+        private final Push push;
+        private final @Nullable NodeId from;
+        private final long since;
+        private final List<NodeId> sentTo = new ArrayList<>(0);
+
+        private CachedPush(Push push, @Nullable NodeId from, long since) {
+            this.push = push;
+            this.from = from;
+            this.since = since;
+        }
+
+        Push push() {
+            return push;
+        }
+
+        @Nullable
+        NodeId from() {
+            return from;
+        }
+
+        /**
+         * Whether the peer may be sent the broadcast once more; if so, it is counted. Otherwise it could ask for the same
+         * one forever.
+         */
+        boolean tryResend(NodeId peer) {
+            return Collections.frequency(sentTo, peer) < MAX_RESENDS && sentTo.add(peer);
+        }
+
+        private int bytes() {
+            return push.payload().remaining() + Bounds.bytes(push.context()) + OVERHEAD;
+        }
+    }
+
+    MessageCache(long ageMillis, long maxBytes) {
+        this.ageMillis = ageMillis;
+        this.maxBytes = maxBytes;
+    }
+
+    /** Keeps a broadcast, unless it is kept already. */
+    void add(Push push, @Nullable NodeId from, long now) {
+        CachedPush added = new CachedPush(push, from, now);
+        if (cached.putIfAbsent(push.id(), added) != null) {
+            return;
+        }
+        eldestFirst.add(added);
+        bytes += added.bytes();
+        // Not more than the ids that are remembered, so that a kept broadcast is hardly ever taken for a new one.
+        while (bytes > maxBytes || cached.size() > SeenIds.MAX_SIZE) {
+            evict(eldestFirst.remove());
+        }
+    }
+
+    private void evict(CachedPush eldest) {
+        cached.remove(eldest.push().id());
+        bytes -= eldest.bytes();
+    }
+
+    @Nullable
+    CachedPush get(MessageId id) {
+        return cached.get(id);
+    }
+
+    /** The newest of those kept since a point in time, at most {@code max}, oldest first. */
+    List<Push> newest(int max, long since) {
+        List<Push> newest = new ArrayList<>();
+        Iterator<CachedPush> newestFirst = eldestFirst.descendingIterator();
+        while (newestFirst.hasNext() && newest.size() < max) {
+            CachedPush next = newestFirst.next();
+            if (next.since < since) {
+                break;
+            }
+            newest.add(next.push());
+        }
+        Collections.reverse(newest);
+        return newest;
+    }
+
+    void expire(long now) {
+        for (CachedPush eldest = eldestFirst.peek();
+                eldest != null && now - eldest.since >= ageMillis;
+                eldest = eldestFirst.peek()) {
+            evict(eldestFirst.remove());
+        }
+    }
+
+    int size() {
+        return cached.size();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,326 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.gossip.GossipStatus;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.wire.NodeId;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The broadcast machine of one node: Plumtree (Leitão, Pereira, Rodrigues, "Epidemic Broadcast Trees", SRDS 2007).
+ * Broadcasts are sent in full over the eager edges, which become a tree, and announced over the lazy ones, which repair it.
+ * It does no I/O and has no thread or clock: {@link #handle} takes what happened and when, and passes what is to be
+ * done to
+ * the consumer given at construction, before it returns.
+ *
+ * <p>Each broadcast is delivered at most once. At rest nothing is sent and, once the last broadcast is forgotten, no timer is
+ * set. The same inputs and the same random numbers give the same outputs.
+ *
+ * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
+ */
+public final class Plumtree {
+
+    /** The broadcasts of the last so many milliseconds are announced again over a new edge or a replaced link. */
+    static final long REANNOUNCE_MILLIS = 10_000;
+
+    /**
+     * Broadcasts of the last so many milliseconds are handed over. Peers that got the id of an older one have asked for it
+     * by now.
+     */
+    static final long HANDED_OVER_MILLIS = 1_000;
+
+    private static final long SWEEP_MILLIS = 10_000;
+
+    private final NodeId self;
+    private final GossipConfig config;
+    private final RandomGenerator random;
+    private final Predicate<NodeId> congested;
+    private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
+    private final PushPeers tree = new PushPeers();
+    private final PruneArbiter pruneArbiter = new PruneArbiter();
+    private final SeenIds seen;
+    private final MessageCache cache;
+    private final MissingMessages missing;
+    private final LazyPushQueue announcements;
+    private boolean sweeping;
+    private long duplicates;
+
+    /**
+     * A machine without neighbours.
+     *
+     * @param self this node
+     * @param config the parameters
+     * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use it
+     *     first
+     * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
+     * @param effects through which it acts
+     */
+    public Plumtree(
+            NodeId self,
+            GossipConfig config,
+            RandomGenerator random,
+            Predicate<NodeId> congested,
+            Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
+        this.self = self;
+        this.config = config;
+        this.random = random;
+        this.congested = congested;
+        this.effects = effects;
+        this.seen = new SeenIds(config.cacheAge().toMillis());
+        this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
+        this.missing = new MissingMessages(effects);
+        this.announcements = new LazyPushQueue(config.announceDelay().toMillis(), effects);
+    }
+
+    /**
+     * Handles an event.
+     *
+     * @param input the event
+     * @param now when, in milliseconds of a clock that never goes back
+     */
+    public void handle(GossipInput input, long now) {
+        if (input instanceof GossipInput.Received received) {
+            onReceived(received.from(), received.message(), now);
+        } else if (input instanceof GossipInput.Publish publish) {
+            publish(publish, now);
+        } else if (input instanceof GossipInput.Leaving) {
+            tree.makeAllEager();
+        } else if (input instanceof GossipInput.HandOver of) {
+            handOver(of.peer(), of.topic(), of.local(), now);
+        } else if (input instanceof GossipInput.Echo echo) {
+            onEcho(echo.id(), now);
+        } else if (input instanceof GossipInput.NeighborUp up) {
+            if (tree.add(up.peer())) {
+                reannounce(up.peer(), now);
+            }
+        } else if (input instanceof GossipInput.NeighborDown down) {
+            tree.remove(down.peer());
+            announcements.removePeer(down.peer());
+            missing.removePeer(down.peer());
+        } else if (input instanceof GossipInput.LinkReplaced replaced) {
+            if (tree.contains(replaced.peer())) {
+                reannounce(replaced.peer(), now);
+            }
+        } else if (input instanceof GossipInput.TimerFired fired) {
+            onTimer(fired.timer(), now);
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+    }
+
+    private void onReceived(NodeId from, GossipMessage message, long now) {
+        if (message instanceof Push push) {
+            onPush(from, push, now);
+        } else if (message instanceof IHave have) {
+            have.announcements().forEach(announcement -> onAnnouncement(from, announcement, now));
+        } else if (message instanceof Graft graft) {
+            onGraft(from, graft.ids());
+        } else if (message instanceof Prune) {
+            tree.makeLazy(from);
+        } else {
+            throw new UnhandledCaseException(message);
+        }
+    }
+
+    private void publish(GossipInput.Publish publish, long now) {
+        if (!tree.hasEager()) {
+            // This node has no eager edge left: without this, every neighbour would have to ask for the broadcast,
+            // half a second later.
+            tree.makeAllEager();
+        }
+        pruneArbiter.mayPrune(self, now);
+        MessageId id = new MessageId(random.nextLong(), random.nextLong());
+        deliverAndForward(new Push(id, publish.topic(), self, 0, publish.payload(), publish.context()), null, now);
+    }
+
+    private void onPush(NodeId from, Push push, long now) {
+        announcements.drop(from, push.id());
+        boolean mayPrune = pruneArbiter.mayPrune(push.origin(), now);
+        if (seen.contains(push.id())) {
+            duplicates++;
+            if (mayPrune && tree.contains(from)) {
+                tree.makeLazy(from);
+                send(from, new Prune());
+            }
+            return;
+        }
+        if (tree.contains(from)) {
+            updateTree(from, push, mayPrune);
+        }
+        // Bounded, because neighbours would refuse a broadcast with a greater round, even if another node made it up.
+        int round = Math.min(push.round() + 1, GossipCodec.MAX_ROUND);
+        deliverAndForward(push.after(round), from, now);
+    }
+
+    /** The broadcast is not asked for again when others announce it, and is neither delivered nor passed on. */
+    private void onEcho(MessageId id, long now) {
+        seen.add(id, now);
+        missing.resolve(id);
+        sweepLater();
+    }
+
+    /** Makes the edge eager over which a broadcast came, unless a lazy one is much shorter. */
+    private void updateTree(NodeId from, Push push, boolean mayPrune) {
+        NodeId shorter =
+                !mayPrune ? null : missing.shorterPath(push.id(), push.round() - config.optimizationThreshold(), tree);
+        if (shorter == null) {
+            tree.makeEager(from);
+        } else {
+            swap(from, shorter);
+        }
+    }
+
+    /** Delivers a new broadcast and passes it on. Its round is the number of hops to this node. */
+    private void deliverAndForward(Push push, @Nullable NodeId from, long now) {
+        seen.add(push.id(), now);
+        cache.add(push, from, now);
+        effects.emit(new GossipOutput.Deliver(
+                push.id(), new Broadcast(push.topic(), push.origin(), push.payload(), push.context())));
+        for (NodeId peer : tree.peers()) {
+            if (peer.equals(from) || missing.isAnnouncedBy(push.id(), peer)) {
+                // It has the broadcast. Another copy would only make it prune the edge, which may have been grafted
+                // just now.
+                continue;
+            }
+            if (tree.isEager(peer) && !congested.test(peer)) {
+                send(peer, push);
+            } else {
+                announcements.add(peer, new Announcement(push.id(), push.round()));
+            }
+        }
+        missing.resolve(push.id());
+        sweepLater();
+    }
+
+    private void onAnnouncement(NodeId from, Announcement announcement, long now) {
+        announcements.drop(from, announcement.id());
+        if (seen.contains(announcement.id())) {
+            optimize(from, announcement, now);
+        } else if (missing.onAnnounced(announcement, from)) {
+            schedule(
+                    new GossipTimer.Missing(announcement.id()),
+                    config.graftTimeout().toMillis());
+        }
+    }
+
+    /**
+     * Announcements are delayed, so one may come after the broadcast itself. A shorter path can show then too, not only in
+     * the order of the paper. The round of the copy that came from the parent was one less than what is passed on.
+     */
+    private void optimize(NodeId from, Announcement announcement, long now) {
+        MessageCache.CachedPush cached = cache.get(announcement.id());
+        NodeId parent = cached == null ? null : cached.from();
+        if (cached != null
+                && parent != null
+                && tree.isLazy(from)
+                && tree.isEager(parent)
+                && cached.push().round() - 1 - announcement.round() >= config.optimizationThreshold()
+                && pruneArbiter.mayPrune(cached.push().origin(), now)) {
+            swap(parent, from);
+        }
+    }
+
+    /** Makes the edge to one peer eager and that to another lazy. */
+    private void swap(NodeId longer, NodeId shorter) {
+        tree.makeEager(shorter);
+        send(shorter, new Graft(List.of()));
+        if (tree.makeLazy(longer)) {
+            send(longer, new Prune());
+        }
+    }
+
+    private void onGraft(NodeId from, List<MessageId> ids) {
+        tree.makeEager(from);
+        for (MessageId id : new LinkedHashSet<>(ids)) {
+            MessageCache.CachedPush cached = cache.get(id);
+            if (cached != null && congested.test(from)) {
+                announcements.add(from, new Announcement(id, cached.push().round()));
+            } else if (cached != null && cached.tryResend(from)) {
+                send(from, cached.push());
+            }
+        }
+    }
+
+    private void onTimer(GossipTimer timer, long now) {
+        if (timer instanceof GossipTimer.Flush) {
+            announcements.flush();
+        } else if (timer instanceof GossipTimer.Missing of) {
+            graft(of.id());
+        } else if (timer instanceof GossipTimer.Sweep) {
+            sweeping = false;
+            cache.expire(now);
+            seen.expire(now);
+            sweepLater();
+        } else {
+            throw new UnhandledCaseException(timer);
+        }
+    }
+
+    /** The broadcast did not arrive over the tree: asks the first node that announced it. */
+    private void graft(MessageId id) {
+        NodeId announcer = missing.nextAnnouncer(id);
+        if (announcer != null) {
+            tree.makeEager(announcer);
+            send(announcer, new Graft(List.of(id)));
+            schedule(new GossipTimer.Missing(id), config.nextGraftTimeout().toMillis());
+        }
+    }
+
+    private void reannounce(NodeId peer, long now) {
+        cache.newest(GossipMessage.MAX_IDS, now - REANNOUNCE_MILLIS)
+                .forEach(push -> announcements.add(peer, new Announcement(push.id(), push.round())));
+    }
+
+    private void handOver(NodeId peer, String topic, boolean local, long now) {
+        tree.add(peer);
+        tree.makeEager(peer);
+        for (Push push : cache.newest(GossipMessage.MAX_IDS, now - HANDED_OVER_MILLIS)) {
+            if (push.topic().equals(topic)
+                    && push.origin().equals(self) == local
+                    && !push.origin().equals(peer)) {
+                send(peer, push);
+            }
+        }
+    }
+
+    private void sweepLater() {
+        if (!sweeping && !seen.isEmpty()) {
+            sweeping = true;
+            schedule(new GossipTimer.Sweep(), SWEEP_MILLIS);
+        }
+    }
+
+    private void schedule(GossipTimer timer, long delayMillis) {
+        effects.schedule(timer, delayMillis);
+    }
+
+    private void send(NodeId to, GossipMessage message) {
+        effects.send(to, message);
+    }
+
+    /** The current tree and cache. */
+    public GossipStatus status() {
+        return new GossipStatus(tree.eager(), tree.lazy(), cache.size(), cache.bytes(), missing.size());
+    }
+
+    /** Whether a broadcast with that id was delivered here, as long as it is remembered. */
+    public boolean hasSeen(MessageId id) {
+        return seen.contains(id);
+    }
+
+    /** Copies of broadcasts that arrived in full after the first, since construction. */
+    public long duplicates() {
+        return duplicates;
+    }
+}

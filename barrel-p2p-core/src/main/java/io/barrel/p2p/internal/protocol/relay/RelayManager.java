@@ -1,0 +1,274 @@
+package io.barrel.p2p.internal.protocol.relay;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.relay.RelayConfig;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Links to any member (docs/protocol.md, Relays): directly, or over other nodes until a direct dial succeeds. Also passes
+ * on packets of other nodes.
+ *
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not call it.
+ */
+public final class RelayManager {
+
+    private final RelayConfig config;
+    private final RelayPorts ports;
+    private final Effects<RelayMessage, RelayTimer, RelayOutput> effects;
+    private final Router router;
+    private final PacketRelay packets;
+    private final Map<NodeId, Attempt> attempts = new HashMap<>();
+    /** The nodes that are linked over others, and how. */
+    private final Map<NodeId, Route> relayed = new LinkedHashMap<>();
+
+    private final Deque<RouterInput> inputs = new ArrayDeque<>();
+    private boolean dispatching;
+    private boolean renewing;
+    private long now;
+
+    /** The state of an attempt to link to a node. */
+    private static final class Attempt {
+        final Peer peer;
+        /** Why it could not be dialled; null as long as that is not known. */
+        @Nullable
+        String failure;
+
+        @Nullable
+        Route over;
+
+        Attempt(Peer peer) {
+            this.peer = peer;
+        }
+    }
+
+    /**
+     * Creates it without links over other nodes.
+     *
+     * @param effects through which it acts
+     */
+    public RelayManager(
+            NodeId self,
+            RelayConfig config,
+            RelayPorts ports,
+            RandomGenerator random,
+            Effects<RelayMessage, RelayTimer, RelayOutput> effects) {
+        this.config = config;
+        this.ports = ports;
+        this.effects = effects;
+        this.router = new Router(self, config, ports, random, effects.nested(this::apply));
+        this.packets = new PacketRelay(self, ports, effects, this::onRouteBroken);
+    }
+
+    /** Whether a node is linked over others. */
+    public boolean isRelayed(NodeId node) {
+        return relayed.containsKey(node);
+    }
+
+    /** Whether packets of others used the link to a node recently. */
+    public boolean isInUse(NodeId node, long when) {
+        return packets.isInUse(node, when);
+    }
+
+    /** Links to a node, directly or over others. If neither works, the result is {@link RelayOutput.Unreachable}. */
+    public void connect(Peer peer, long when) {
+        now = when;
+        if (attempts.containsKey(peer.node())) {
+            return;
+        }
+        Attempt attempt = new Attempt(peer);
+        attempts.put(peer.node(), attempt);
+        Optional<Route> known = router.cachedRoute(peer.node(), now);
+        if (known.isPresent()) {
+            connectOver(attempt, known.get(), null);
+        } else {
+            effects.connect(peer);
+        }
+    }
+
+    private void connectOver(Attempt attempt, Route route, @Nullable String failure) {
+        attempt.over = route;
+        effects.emit(new RelayOutput.ConnectOver(attempt.peer, route, failure));
+    }
+
+    /**
+     * A node is linked now, for the first time or in another way than before.
+     *
+     * @param over the nodes in between; null if there are none
+     */
+    public void onLinked(NodeId node, @Nullable Route over, long when) {
+        now = when;
+        attempts.remove(node);
+        if (over == null) {
+            relayed.remove(node);
+        } else {
+            relayed.put(node, over);
+            renewLater();
+        }
+        dispatch(new RouterInput.Connected(node, over == null));
+    }
+
+    /**
+     * A node could not be linked.
+     *
+     * @param refused whether one of the two nodes refused the other
+     * @param detail the reason, as text for people
+     */
+    public void onConnectFailed(NodeId node, boolean refused, String detail, long when) {
+        now = when;
+        dispatch(new RouterInput.Connected(node, false));
+        Attempt attempt = attempts.get(node);
+        if (attempt == null) {
+            return;
+        }
+        if (refused) {
+            fail(node, detail);
+        } else if (attempt.over != null) {
+            dispatch(new RouterInput.Broken(attempt.over));
+            attempt.over = null;
+            if (attempt.failure == null) {
+                effects.connect(attempt.peer);
+            } else {
+                fail(node, attempt.failure);
+            }
+        } else if (attempt.failure == null) {
+            attempt.failure = detail;
+            dispatch(new RouterInput.Find(node));
+        }
+    }
+
+    private void fail(NodeId node, String detail) {
+        attempts.remove(node);
+        effects.emit(new RelayOutput.Unreachable(node, detail));
+    }
+
+    /** A node is not linked any more. Links that went over it look for another route. */
+    public void onUnlinked(NodeId node, long when) {
+        now = when;
+        relayed.remove(node);
+        dispatch(new RouterInput.Connected(node, false));
+        List.copyOf(relayed.values()).stream()
+                .filter(route -> route.first().equals(node))
+                .forEach(this::onRouteBroken);
+    }
+
+    /** A route of this node does not work any more. */
+    private void onRouteBroken(Route route) {
+        dispatch(new RouterInput.Broken(route));
+        if (route.equals(relayed.get(route.target()))) {
+            effects.emit(new RelayOutput.Abandon(route));
+        }
+    }
+
+    /** Sends a packet of this node along a route. The buffer is used during this call only. */
+    public void send(Route route, ByteBuffer packet, long when) {
+        now = when;
+        packets.send(route, packet, now);
+    }
+
+    /**
+     * Handles a message of another node.
+     *
+     * @throws MalformedInputException if it is invalid
+     */
+    public void onReceived(NodeId from, RelayMessage message, long when) {
+        now = when;
+        if (message instanceof RelayMessage.Packet packet) {
+            packets.onReceived(from, packet, now);
+        } else if (message instanceof RelayMessage.Lost lost) {
+            packets.onReceived(from, lost);
+        } else if (message instanceof RelayMessage.Request request) {
+            dispatch(new RouterInput.RequestReceived(from, request));
+        } else if (message instanceof RelayMessage.Reply reply) {
+            dispatch(new RouterInput.ReplyReceived(from, reply));
+        } else {
+            throw new UnhandledCaseException(message);
+        }
+    }
+
+    /** A timer fired. */
+    public void onTimer(RelayTimer timer, long when) {
+        now = when;
+        if (timer instanceof RouterTimer of) {
+            dispatch(new RouterInput.TimerFired(of));
+        } else {
+            renewing = false;
+            relayed.keySet().forEach(node -> effects.emit(new RelayOutput.Renew(node)));
+            renewLater();
+        }
+    }
+
+    private void renewLater() {
+        if (!renewing && !relayed.isEmpty()) {
+            renewing = true;
+            effects.schedule(new RelayTimer.Renew(), config.cacheSweepPeriod().toMillis());
+        }
+    }
+
+    /** Inputs that result from handling another one are handled after the router has returned. */
+    private void dispatch(RouterInput input) {
+        inputs.add(input);
+        if (dispatching) {
+            return;
+        }
+        dispatching = true;
+        try {
+            for (RouterInput next = inputs.poll(); next != null; next = inputs.poll()) {
+                router.handle(next, now);
+            }
+        } finally {
+            dispatching = false;
+        }
+    }
+
+    private void apply(RouterOutput output) {
+        if (output instanceof RouterOutput.LinkNeeded connect) {
+            connectFor(connect.node());
+        } else if (output instanceof RouterOutput.Found found) {
+            onRouteFound(found.route());
+        } else if (output instanceof RouterOutput.NotFound notFound) {
+            onRouteNotFound(notFound.target());
+        } else if (output instanceof RouterOutput.Dropped) {
+            effects.emit(new RelayOutput.RequestDropped());
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void onRouteFound(Route route) {
+        Attempt attempt = attempts.get(route.target());
+        if (attempt != null && attempt.failure != null && attempt.over == null) {
+            connectOver(attempt, route, attempt.failure);
+        }
+    }
+
+    private void onRouteNotFound(NodeId target) {
+        Attempt attempt = attempts.get(target);
+        if (attempt != null && attempt.failure != null && attempt.over == null) {
+            fail(target, attempt.failure);
+        }
+    }
+
+    /** Another node asks whether this one can reach a third. */
+    private void connectFor(NodeId node) {
+        Optional<Peer> member = ports.member(node);
+        if (member.isPresent()) {
+            effects.connect(member.get());
+        } else {
+            dispatch(new RouterInput.Connected(node, false));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.barrel.p2p.internal.protocol.relay;
+
+import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.wire.NodeId;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Routes that were found recently, oldest first. */
+final class RouteCache {
+
+    private static final int MAX_SIZE = 1_024;
+
+    private final long maxAge;
+    private final Map<NodeId, Found> routes = new LinkedHashMap<>();
+
+    private record Found(Route route, long at) {}
+
+    RouteCache(long maxAge) {
+        this.maxAge = maxAge;
+    }
+
+    Optional<Route> get(NodeId target, long now) {
+        Found found = routes.get(target);
+        return found == null || now - found.at >= maxAge ? Optional.empty() : Optional.of(found.route);
+    }
+
+    void put(Route route, long now) {
+        routes.remove(route.target());
+        routes.put(route.target(), new Found(route, now));
+        if (routes.size() > MAX_SIZE) {
+            Iterator<NodeId> oldest = routes.keySet().iterator();
+            oldest.next();
+            oldest.remove();
+        }
+    }
+
+    void invalidate(Route route) {
+        routes.values().removeIf(found -> found.route.equals(route));
+    }
+
+    void sweep(long now) {
+        routes.values().removeIf(found -> now - found.at >= maxAge);
+    }
+
+    boolean isEmpty() {
+        return routes.isEmpty();
+    }
+}

@@ -1,0 +1,363 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Compare;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Differences;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Entries;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Fetch;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Push;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules anti-entropy: decides with which peer this node syncs, and when. It initiates one sync session at a time,
+ * with new neighbours before random ones. Also responds to the requests of other nodes.
+ */
+final class AntiEntropy {
+
+    /** A session ends if the peer does not respond to a request for this long. */
+    static final long RESPONSE_TIMEOUT_MILLIS = 30_000;
+
+    /** A session that takes longer than this ends with the next response, so that others can begin. */
+    static final long MAX_SESSION_MILLIS = 300_000;
+
+    /** After this long without a response, an explicit sync with another peer preempts the session. */
+    static final long PREEMPT_AFTER_MILLIS = 500;
+
+    /** Changes are propagated after one to two times this long, together with those that follow meanwhile. */
+    static final long PROPAGATE_DELAY_MILLIS = 500;
+
+    /**
+     * Max new neighbours that wait for the current session to end. Others are synced with when they are chosen at
+     * random.
+     */
+    private static final int MAX_WAITING = 64;
+
+    private final long periodMillis;
+    private final EntryTable table;
+    private SyncListener listener = SyncListener.NONE;
+    private final RandomGenerator random;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
+    private final List<NodeId> neighbours = new ArrayList<>();
+    private final Set<NodeId> waiting = new LinkedHashSet<>();
+    private @Nullable SyncRound current;
+    /** The nodes that sent changes that are not propagated yet. */
+    private final Set<NodeId> changeSources = new LinkedHashSet<>();
+
+    private long lastResponseAt;
+    private long started;
+    private long completed;
+    private long timedOut;
+    private long sent;
+    private long received;
+    private long unexpected;
+
+    AntiEntropy(
+            ReplicaConfig config,
+            EntryTable table,
+            RandomGenerator random,
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
+        this.periodMillis = config.antiEntropyPeriod().toMillis();
+        this.table = table;
+        this.random = random;
+        this.effects = effects;
+    }
+
+    void setListener(SyncListener newListener) {
+        listener = newListener;
+    }
+
+    void onNeighborUp(NodeId peer, long now) {
+        if (!neighbours.contains(peer)) {
+            neighbours.add(peer);
+            if (neighbours.size() == 1) {
+                schedulePeriod();
+            }
+        }
+        startOrEnqueue(peer, now);
+    }
+
+    /**
+     * Syncs with a peer that need not be a neighbour. A session whose peer does not respond does not delay this one.
+     */
+    void syncWith(NodeId peer, long now) {
+        if (current != null && now - lastResponseAt >= PREEMPT_AFTER_MILLIS) {
+            timedOut++;
+            current = null;
+        }
+        startOrEnqueue(peer, now);
+    }
+
+    /** Ends the session if its peer has not responded for that long, and returns whether it did. */
+    boolean abandonIfSilent(long millis, long now) {
+        boolean silent = current != null && now - lastResponseAt >= millis;
+        if (silent) {
+            timedOut++;
+            end(now);
+        }
+        return silent;
+    }
+
+    /** Syncs with a peer at once, preempting any other session, and has it store the result. */
+    void handOver(NodeId peer, long now) {
+        started++;
+        start(peer, false, true, now);
+    }
+
+    /** Syncs with a peer now, or when the current session has ended. */
+    void startOrEnqueue(NodeId peer, long now) {
+        if (current == null) {
+            start(peer, now);
+        } else if (!current.peer().equals(peer) && waiting.size() < MAX_WAITING) {
+            waiting.add(peer);
+        }
+    }
+
+    void onNeighborDown(NodeId peer, long now) {
+        waiting.remove(peer);
+        if (neighbours.remove(peer) && neighbours.isEmpty()) {
+            effects.cancel(new ReplicaTimer.AntiEntropy());
+        }
+        if (current != null && current.peer().equals(peer)) {
+            end(now);
+        }
+    }
+
+    void onPeriod(long now) {
+        if (neighbours.isEmpty()) {
+            return;
+        }
+        schedulePeriod();
+        if (current == null) {
+            start(neighbours.get(random.nextInt(neighbours.size())), now);
+        }
+    }
+
+    private void schedulePeriod() {
+        long delay = periodMillis * 3 / 4 + random.nextLong(periodMillis / 2 + 1);
+        effects.schedule(new ReplicaTimer.AntiEntropy(), delay);
+    }
+
+    private void start(NodeId peer, long now) {
+        ReplicaSummary summary = listener.summaryOf(peer);
+        started++;
+        start(peer, summary != null && listener.needsArchive(summary), false, now);
+    }
+
+    private void start(NodeId peer, boolean withArchive, boolean handsOver, long now) {
+        SyncSession session = new SyncSession(diff(withArchive), peer, random.nextLong());
+        if (handsOver && withArchive) {
+            session.flushAtEnd();
+        }
+        SyncRound round = new SyncRound(session, withArchive, handsOver, now);
+        current = round;
+        listener.onSyncStarted(round);
+        lastResponseAt = now;
+        scheduleTimeout(RESPONSE_TIMEOUT_MILLIS);
+        proceed(round, null, now);
+    }
+
+    private EntryDiff diff(boolean withArchive) {
+        return new EntryDiff(table.tree, table.policy, withArchive);
+    }
+
+    private void scheduleTimeout(long delayMillis) {
+        effects.schedule(new ReplicaTimer.SessionTimeout(), delayMillis);
+    }
+
+    private void proceed(SyncRound round, @Nullable ReplicaSummary peerSummary, long now) {
+        if (now - round.startedAt >= MAX_SESSION_MILLIS) {
+            timedOut++;
+            end(now);
+            return;
+        }
+        ReplicaMessage next = round.session.next(entry -> {
+            boolean inDoubt = listener.isInDoubt(entry);
+            if (inDoubt) {
+                round.inDoubt.add(entry);
+            }
+            return inDoubt || isUnwanted(entry, peerSummary);
+        });
+        if (next != null) {
+            send(round.peer(), next, round.withArchive);
+            return;
+        }
+        if (!round.session.isExhausted()) {
+            completed++;
+            listener.onSyncCompleted(round);
+        }
+        end(now);
+    }
+
+    private boolean isUnwanted(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
+        return table.isCleared(entry) || (peer != null && peer.full() && !listener.freesCapacity(entry));
+    }
+
+    /** Ends the sync session and begins the next one that waits. */
+    private void end(long now) {
+        current = null;
+        effects.cancel(new ReplicaTimer.SessionTimeout());
+        startWaiting(now);
+    }
+
+    private void startWaiting(long now) {
+        if (!waiting.isEmpty()) {
+            NodeId next = waiting.iterator().next();
+            waiting.remove(next);
+            start(next, now);
+        }
+    }
+
+    /** The timer is not reset for every response. When it fires, this checks the age of the last response. */
+    void onTimeout(long now) {
+        if (current != null && !abandonIfSilent(RESPONSE_TIMEOUT_MILLIS, now)) {
+            scheduleTimeout(lastResponseAt + RESPONSE_TIMEOUT_MILLIS - now);
+        }
+    }
+
+    void receive(NodeId from, ReplicaMessage message, @Nullable ReplicaSummary peerSummary, long now) {
+        listener.onMessage(from, peerSummary);
+        boolean withArchive = peerSummary != null && peerSummary.withArchive();
+        if (message instanceof Compare compare) {
+            send(from, new SyncResponder(diff(withArchive)).respond(compare), withArchive);
+        } else if (message instanceof Fetch fetch) {
+            Predicate<ReplicaEntry> withheld = entry -> listener.isInDoubt(entry) || isUnwanted(entry, peerSummary);
+            send(from, new SyncResponder(diff(withArchive)).respond(fetch, withheld), withArchive);
+        } else if (message instanceof Push push) {
+            merge(from, push.entries());
+            send(from, new ReplicaMessage.Pushed(push.session()), withArchive);
+            if (neighbours.contains(from)
+                    && !removalsOf(push.entries(), peerSummary).isEmpty()) {
+                // Only the initiator of a session can send them.
+                startOrEnqueue(from, now);
+            }
+        } else if (message instanceof ReplicaMessage.Flush flush && peerSummary != null) {
+            listener.onFlushRequested(from, flush.session(), peerSummary);
+        } else if (message instanceof Differences
+                || message instanceof Entries
+                || message instanceof ReplicaMessage.Pushed
+                || message instanceof ReplicaMessage.Flush
+                || message instanceof ReplicaMessage.Flushed
+                || message instanceof ReplicaMessage.Declined) {
+            if (current != null && current.session.isResponse(from, message)) {
+                onResponse(current, message, peerSummary, now);
+            } else {
+                unexpected++;
+            }
+        } else {
+            throw new UnhandledCaseException(message);
+        }
+    }
+
+    private void onResponse(SyncRound round, ReplicaMessage response, @Nullable ReplicaSummary peerSummary, long now) {
+        lastResponseAt = now;
+        if (!round.responded) {
+            round.responded = true;
+            round.peerSummary = peerSummary;
+            if (!round.withArchive && peerSummary != null && (round.handsOver || listener.needsArchive(peerSummary))) {
+                // Only now it is known that the peer has an archive.
+                start(round.peer(), true, round.handsOver, now);
+                return;
+            }
+        }
+        SyncSession session = round.session;
+        int invalid = 0;
+        if (response instanceof Differences differences) {
+            invalid = session.onResponse(differences);
+        } else if (response instanceof Entries entries) {
+            List<ReplicaEntry> requested =
+                    entries.entries().stream().filter(session::wasRequested).toList();
+            unexpected += entries.entries().size() - requested.size();
+            merge(session.peer(), requested);
+            session.push(removalsOf(requested, peerSummary));
+            invalid = session.onResponse(entries);
+        } else if (response instanceof ReplicaMessage.Flushed flushed) {
+            round.receipt = flushed.receipt();
+        } else if (response instanceof ReplicaMessage.Pushed) {
+            // It only says that the next request may be sent.
+        } else {
+            throw new UnhandledCaseException(response);
+        }
+        unexpected += Math.abs(invalid);
+        if (current != round) {
+            return; // The application was notified of a change, and that ended the session.
+        }
+        if (invalid < 0) {
+            end(now);
+        } else {
+            proceed(round, peerSummary, now);
+        }
+    }
+
+    /** The archived removals that end entries of a peer. */
+    private List<ReplicaEntry> removalsOf(List<ReplicaEntry> theirs, @Nullable ReplicaSummary peer) {
+        return theirs.stream()
+                .flatMap(entry -> table.removalsOf(entry, peer == null).stream())
+                .toList();
+    }
+
+    private void merge(NodeId from, List<ReplicaEntry> entries) {
+        received += entries.size();
+        if (!table.merge(from, entries)) {
+            return;
+        }
+        listener.onProgress();
+        // Neighbours can only learn of it by anti-entropy, and the next session with them may be far off.
+        changeSources.add(from);
+        if (changeSources.size() == 1) {
+            effects.schedule(
+                    new ReplicaTimer.Propagate(), PROPAGATE_DELAY_MILLIS + random.nextLong(PROPAGATE_DELAY_MILLIS));
+        }
+    }
+
+    /**
+     * Propagates changes: syncs with every neighbour one after the other, except with one that was their only source.
+     */
+    void propagate(long now) {
+        waiting.addAll(neighbours);
+        if (changeSources.size() == 1) {
+            waiting.removeAll(changeSources);
+        }
+        changeSources.clear();
+        if (current == null) {
+            startWaiting(now);
+        }
+    }
+
+    private void send(NodeId to, ReplicaMessage message, boolean withArchive) {
+        sent += message.entryCount();
+        effects.send(to, new ReplicaEnvelope(message, listener.localSummary(withArchive)));
+    }
+
+    long started() {
+        return started;
+    }
+
+    long completed() {
+        return completed;
+    }
+
+    long timedOut() {
+        return timedOut;
+    }
+
+    long sent() {
+        return sent;
+    }
+
+    long received() {
+        return received;
+    }
+
+    long unexpected() {
+        return unexpected;
+    }
+}

@@ -1,0 +1,36 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+/**
+ * The result of a {@link StateCommand}.
+ *
+ * @param outcome whether it was applied
+ * @param detail why it was not, as a part of a sentence; empty if it was
+ */
+public record CommandResult(Outcome outcome, String detail) {
+
+    /** It was applied on this node, and is sent to the others. */
+    public static final CommandResult DONE = new CommandResult(Outcome.DONE, "");
+
+    /** It was refused, because the node has begun to hand its entries over. */
+    public static final CommandResult STOPPING = refused("this node is stopping");
+
+    /** Whether a command was applied. */
+    public enum Outcome {
+        /** It was applied. */
+        DONE,
+        /** The cluster has no capacity for it. */
+        FULL,
+        /** It is not possible, now or later. */
+        REFUSED
+    }
+
+    /** There is no capacity for it. */
+    public static CommandResult full(String detail) {
+        return new CommandResult(Outcome.FULL, detail);
+    }
+
+    /** It is not possible. */
+    public static CommandResult refused(String detail) {
+        return new CommandResult(Outcome.REFUSED, detail);
+    }
+}

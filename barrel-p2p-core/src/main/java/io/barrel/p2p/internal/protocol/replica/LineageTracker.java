@@ -1,0 +1,97 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Detects a stale copy or a foreign lineage in peers' summaries (docs/protocol.md, After a downtime). On the loop. */
+final class LineageTracker {
+
+    /** Two lineages that are older than this did not begin by the start of one cluster. */
+    private static final long OLD_MILLIS = 3_600_000;
+
+    private final DurableEntryTable table;
+    private final ReplicaHistory history;
+    private final SyncPorts ports;
+    private final Consumer<ReplicaOutput> outputs;
+
+    /** The peer that has dropped removals which this copy may have missed; null if none is known. */
+    private @Nullable NodeId staleRelativeTo;
+
+    private long reported;
+    private long setAside;
+
+    LineageTracker(DurableEntryTable table, SyncPorts ports, Consumer<ReplicaOutput> outputs) {
+        this.table = table;
+        this.history = table.history();
+        this.ports = ports;
+        this.outputs = outputs;
+    }
+
+    /** Whether this copy must be compared with a certain neighbour before it is passed on or relied on. */
+    boolean isStale() {
+        return staleRelativeTo != null;
+    }
+
+    /** How many entries were set aside. */
+    long setAside() {
+        return setAside;
+    }
+
+    /** A neighbour has sent its summary. */
+    void onSummary(NodeId neighbour, ReplicaSummary state) {
+        if (history.isStaleRelativeTo(state)) {
+            staleRelativeTo = staleRelativeTo == null ? neighbour : staleRelativeTo;
+        } else {
+            onNeighbourDown(neighbour);
+        }
+        long lineage = history.lineage();
+        boolean foreign = lineage != 0 && state.lineage() != 0 && state.lineage() != lineage;
+        long younger = Math.max(history.lineageSince(), state.lineageSince());
+        if (foreign
+                && (lineage ^ state.lineage()) != reported
+                && ports.wallMillis().getAsLong() - younger > OLD_MILLIS
+                && (table.tree.size() > 0 || state.entries() > 0)) {
+            reported = lineage ^ state.lineage();
+            outputs.accept(new SyncOutput.Report(
+                    new SyncNotice.ForeignLineage(neighbour, table.tree.size(), state.entries())));
+        }
+    }
+
+    /** A node is no neighbour any more. */
+    void onNeighbourDown(NodeId neighbour) {
+        if (neighbour.equals(staleRelativeTo)) {
+            staleRelativeTo = null;
+        }
+    }
+
+    boolean isInDoubt(ReplicaEntry entry) {
+        DurableRules rules = table.rules();
+        return isStale()
+                && !rules.isRemoval(entry)
+                && history.isInDoubt(rules.changedAt(entry), rules.writer(entry).equals(ports.self()));
+    }
+
+    /** A sync session is complete. Returns whether this copy now has all that the peer had. */
+    boolean onSyncCompleted(SyncRound round) {
+        ReplicaSummary peer = round.peerSummary;
+        int dropped = 0;
+        if (isStale()) {
+            if (peer == null || !round.withArchive || !history.isStaleRelativeTo(peer)) {
+                return false;
+            }
+            staleRelativeTo = null;
+            dropped = table.setAside(round.inDoubt);
+            setAside += dropped;
+            history.raiseHorizon(peer.horizon());
+        } else if (!round.inDoubt.isEmpty()) {
+            return false;
+        }
+        history.onSyncCompleted();
+        if (peer == null || peer.isSynchronized()) {
+            history.onConfirmed(round.startedWall);
+        }
+        // The peer may have older versions of what was set aside, which the next sync session brings.
+        return dropped == 0;
+    }
+}

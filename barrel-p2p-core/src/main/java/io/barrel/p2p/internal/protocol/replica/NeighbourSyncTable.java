@@ -1,0 +1,123 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The latest summary and sync progress of each neighbour, for one durable replica. On the loop. */
+final class NeighbourSyncTable {
+
+    private final Map<NodeId, Neighbour> all = new LinkedHashMap<>();
+
+    private static final class Neighbour {
+
+        boolean reported;
+
+        /** Its latest summary; null if it has sent none. */
+        @Nullable
+        ReplicaSummary state;
+
+        /** Its distance when the last complete sync session with it began; -1 if there was none. */
+        int distanceAtSync = -1;
+
+        /** When that sync session began, in milliseconds of the monotonic clock. */
+        long syncStartedAt;
+
+        /** A node of the last release sends no summary, and counts as synchronized. */
+        int distance() {
+            return state == null ? 0 : state.distance();
+        }
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    List<NodeId> names() {
+        return List.copyOf(all.keySet());
+    }
+
+    void add(NodeId node) {
+        all.putIfAbsent(node, new Neighbour());
+    }
+
+    /** Returns whether it was a neighbour. */
+    boolean remove(NodeId node) {
+        return all.remove(node) != null;
+    }
+
+    void onSummary(NodeId node, @Nullable ReplicaSummary state) {
+        Neighbour neighbour = all.get(node);
+        if (neighbour != null) {
+            neighbour.reported = true;
+            neighbour.state = state;
+        }
+    }
+
+    /** A sync session is complete that began at that time, when the neighbour had that distance. */
+    void onSyncCompleted(NodeId node, int distance, long startedAt) {
+        Neighbour neighbour = all.get(node);
+        if (neighbour != null) {
+            neighbour.distanceAtSync = distance;
+            neighbour.syncStartedAt = startedAt;
+        }
+    }
+
+    /** Marks their summaries as possibly out of date. */
+    void invalidate() {
+        for (Neighbour neighbour : all.values()) {
+            neighbour.reported = false;
+            neighbour.distanceAtSync = -1;
+        }
+    }
+
+    @Nullable
+    ReplicaSummary stateOf(NodeId node) {
+        Neighbour neighbour = all.get(node);
+        return neighbour == null ? null : neighbour.state;
+    }
+
+    /**
+     * Over how many hops entries may still reach this node: from a synchronized node, or from one that its neighbour has
+     * not synced with. Without such a node the distances of all count up to {@link ReplicaSummary#FAR}.
+     */
+    int distance() {
+        int nearest = ReplicaSummary.FAR;
+        for (Neighbour neighbour : all.values()) {
+            nearest = Math.min(nearest, 1 + (neighbour.distanceAtSync < 0 ? 0 : neighbour.distance()));
+        }
+        return nearest;
+    }
+
+    /** Whether this node has synced with each of them when that one expected no more entries. */
+    boolean areExhausted() {
+        return all.values().stream()
+                .allMatch(neighbour ->
+                        neighbour.distanceAtSync == ReplicaSummary.FAR && neighbour.distance() == ReplicaSummary.FAR);
+    }
+
+    /** Whether the last complete sync session with each of them began at that time or later. */
+    boolean areSyncedSince(long time) {
+        return all.values().stream().allMatch(neighbour -> neighbour.syncStartedAt >= time);
+    }
+
+    boolean isAnySynchronized() {
+        return all.values().stream().anyMatch(neighbour -> neighbour.reported && neighbour.distance() == 0);
+    }
+
+    /** Whether each of them has reported that it is not synchronized. */
+    boolean isNoneSynchronized() {
+        return all.values().stream().allMatch(neighbour -> neighbour.reported && neighbour.distance() != 0);
+    }
+
+    /** The largest entry count among them. */
+    int maxEntries() {
+        int max = 0;
+        for (Neighbour neighbour : all.values()) {
+            max = Math.max(max, neighbour.state == null ? 0 : neighbour.state.entries());
+        }
+        return max;
+    }
+}

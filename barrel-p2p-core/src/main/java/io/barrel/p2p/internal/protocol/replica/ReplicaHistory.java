@@ -1,0 +1,202 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * The history of this node's copy of a durable replica, which decides whether it can be merged with another
+ * (docs/protocol.md, After a downtime). It is on disk as an entry without a key, if any other entry is. Times are in
+ * milliseconds since 1970. On the loop.
+ */
+final class ReplicaHistory {
+
+    /** No entry has this key. */
+    static final ByteString KEY = ByteString.EMPTY;
+
+    /** How often a node records that it runs. */
+    static final long CHECKPOINT_MILLIS = 60_000;
+
+    /** The last release keeps a record of 16 + 24 n bytes under the same key, and ignores one of this length. */
+    private static final int BYTES = 6 * Long.BYTES;
+
+    private final LongSupplier wallMillis;
+    private final Consumer<ReplicaOutput> outputs;
+    private long lineage;
+    private long lineageSince;
+    private long horizon;
+    private long ranUntil;
+
+    /** When the first downtime since the last sync session began; 0 if there was none. */
+    private long downSince;
+
+    /** A synchronized peer got all that this copy had at that time. */
+    private long confirmedAt;
+
+    private boolean started;
+    private boolean onDisk;
+    private boolean rewriting;
+
+    ReplicaHistory(LongSupplier wallMillis, Consumer<ReplicaOutput> outputs) {
+        this.wallMillis = wallMillis;
+        this.outputs = outputs;
+    }
+
+    long lineage() {
+        return lineage;
+    }
+
+    long lineageSince() {
+        return lineageSince;
+    }
+
+    long horizon() {
+        return horizon;
+    }
+
+    boolean isOnDisk() {
+        return onDisk;
+    }
+
+    /** Reads the record from disk. A copy with a record of another form has no lineage, so it is never stale. */
+    void restore(ReplicaEntry record) {
+        onDisk = true;
+        ByteBuffer numbers = record.version().asReadOnlyByteBuffer();
+        if (numbers.remaining() == BYTES) {
+            lineage = numbers.getLong();
+            lineageSince = numbers.getLong();
+            horizon = numbers.getLong();
+            ranUntil = Math.max(ranUntil, numbers.getLong());
+            downSince = numbers.getLong();
+            confirmedAt = numbers.getLong();
+        }
+    }
+
+    /** The disk has an entry of that time, so this node ran until then. */
+    void onEntryRestored(long changedAt) {
+        onDisk = true;
+        ranUntil = Math.max(ranUntil, changedAt);
+    }
+
+    /** The disk has been read: the time since the last record is a downtime. */
+    void onStarted() {
+        started = true;
+        if (lineage != 0 && downSince == 0) {
+            downSince = Math.max(ranUntil, horizon);
+        }
+        save();
+    }
+
+    /**
+     * Whether this copy may have missed removals that a peer has dropped. If its own horizon is later than its downtime,
+     * it has run for as long as it keeps tombstones, and keeps everything; so of two copies at most one is stale.
+     */
+    boolean isStaleRelativeTo(ReplicaSummary peer) {
+        return peer.isSynchronized()
+                && downSince != 0
+                && peer.lineage() == lineage
+                && horizon <= downSince
+                && downSince < peer.horizon();
+    }
+
+    /** Whether an entry of a stale copy may have been removed during the downtime. */
+    boolean isInDoubt(long changedAt, boolean writtenLocally) {
+        boolean unconfirmed = writtenLocally && changedAt >= confirmedAt;
+        return changedAt != 0 && changedAt <= downSince && !unconfirmed;
+    }
+
+    /** A sync session has completed, so this copy has the removals of another. */
+    void onSyncCompleted() {
+        if (downSince != 0) {
+            downSince = 0;
+            save();
+        }
+    }
+
+    /** A synchronized peer has all that this copy had at that time. */
+    void onConfirmed(long at) {
+        confirmedAt = at;
+    }
+
+    /** This copy has all that a peer has. Of two lineages the older one continues. */
+    void inherit(ReplicaSummary peer) {
+        boolean older =
+                peer.lineageSince() < lineageSince || (peer.lineageSince() == lineageSince && peer.lineage() < lineage);
+        if (peer.lineage() != 0 && peer.lineage() != lineage && (lineage == 0 || older)) {
+            lineage = peer.lineage();
+            lineageSince = peer.lineageSince();
+            raiseHorizon(peer.horizon());
+            save();
+        }
+    }
+
+    /** This copy is synchronized. Begins a lineage if it has not inherited one. */
+    void startLineage(RandomGenerator random) {
+        if (lineage == 0) {
+            lineage = random.nextLong() | 1;
+            lineageSince = wallMillis.getAsLong();
+            save();
+        }
+    }
+
+    /** A tombstone of that time is dropped. Returns whether the record must be {@linkplain #save saved}. */
+    boolean raiseHorizon(long time) {
+        long before = horizon;
+        horizon = Math.max(horizon, Math.min(time, wallMillis.getAsLong()));
+        return horizon != before;
+    }
+
+    /** An entry is about to be written to disk. */
+    void beforeWrite() {
+        if (!onDisk) {
+            onDisk = true;
+            save();
+        }
+    }
+
+    /** Records that this node runs, if the last checkpoint is a minute old. */
+    void checkpoint() {
+        if (Math.abs(wallMillis.getAsLong() - ranUntil) >= CHECKPOINT_MILLIS) {
+            save();
+        }
+    }
+
+    /** Has the record written to disk. */
+    void save() {
+        if (onDisk && !rewriting) {
+            ranUntil = wallMillis.getAsLong();
+            ByteBuffer numbers = ByteBuffer.allocate(BYTES)
+                    .putLong(lineage)
+                    .putLong(lineageSince)
+                    .putLong(horizon)
+                    .putLong(ranUntil)
+                    .putLong(downSince)
+                    .putLong(confirmedAt);
+            outputs.accept(
+                    new ReplicaOutput.Keep(KEY, new ReplicaEntry(KEY, ByteString.copyFrom(numbers.flip()), null)));
+        }
+    }
+
+    /**
+     * The disk has lost entries. Until it has all again it has no lineage, so that no peer relies on it. If that is
+     * found at the start, neither has the copy in memory.
+     */
+    void onDiskLost() {
+        if (!started) {
+            lineage = 0;
+            downSince = 0;
+        }
+        rewriting = true;
+        if (onDisk) {
+            outputs.accept(new ReplicaOutput.Keep(KEY, null));
+        }
+    }
+
+    /** The disk has all entries again. */
+    void onRewritten() {
+        rewriting = false;
+        save();
+    }
+}

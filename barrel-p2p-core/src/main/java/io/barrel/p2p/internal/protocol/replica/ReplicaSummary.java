@@ -1,0 +1,33 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+/**
+ * A summary of a node's copy of a durable replica, sent with each anti-entropy message. Nodes of the last release
+ * without it send none. Times are in milliseconds since 1970.
+ *
+ * @param lineage the same for all copies that descend from one another; 0 before the first synchronization
+ * @param lineageSince when the lineage began
+ * @param horizon the time of the newest tombstone that it has dropped; 0 if there is none
+ * @param distance 0 if it is synchronized; otherwise over how many hops entries may still reach it, or {@link #FAR}
+ * @param full whether it has no capacity for more entries, and wants removals only
+ * @param entries how many entries it holds, tombstones included
+ * @param withArchive whether the sync session includes {@linkplain ReplicaEntry#isArchived archived} entries
+ */
+public record ReplicaSummary(
+        long lineage, long lineageSince, long horizon, int distance, boolean full, int entries, boolean withArchive) {
+
+    /** The distance of a node that expects no entries from anywhere. More hops than an overlay of 1,000 nodes has. */
+    public static final int FAR = 8;
+
+    /** Replaces invalid numbers by neutral ones. */
+    public ReplicaSummary {
+        lineageSince = ReplicaFrame.sanitizeTime(lineageSince);
+        horizon = ReplicaFrame.sanitizeTime(horizon);
+        distance = distance < 0 || distance > FAR ? FAR : distance;
+        entries = Math.max(0, entries);
+    }
+
+    /** Whether it has completed its first synchronization, and has refused nothing for lack of capacity. */
+    boolean isSynchronized() {
+        return distance == 0;
+    }
+}

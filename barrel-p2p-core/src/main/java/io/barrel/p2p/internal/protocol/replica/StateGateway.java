@@ -1,0 +1,45 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import java.util.concurrent.CompletableFuture;
+
+/** What the client of a {@link ReplicatedState} needs from a running node. Any thread. */
+public interface StateGateway {
+
+    /**
+     * Submits a command to its replicated state.
+     *
+     * @return its result; always completes, with {@link IllegalStateException} if too many commands are pending, or
+     * their data takes too much memory, or the node stops
+     */
+    CompletableFuture<CommandResult> submit(StateCommand command);
+
+    /**
+     * Waits for the disk. Commands complete as soon as this node has applied them. A caller that must know whether the
+     * change survives a power failure calls this afterwards.
+     *
+     * @param stateName the name of a state
+     * @return completes when all changes of this state until now are on the disk of this node; at once if the state is
+     *     not kept on disk. Fails with {@link io.barrel.p2p.store.StoreException} if they cannot be written now: the
+     *     node tries again, and the caller may call this again; with {@link IllegalStateException} if the node stops
+     */
+    default CompletableFuture<Void> awaitStored(String stateName) {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Waits until the durable states are synchronized.
+     *
+     * @param timeoutMillis how long to wait; 0 for as long as it takes
+     * @return completes with whether they are; fails with {@link IllegalStateException} if the node stops
+     */
+    default CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /**
+     * A state. Callers may only use what any thread may read.
+     *
+     * @throws IllegalArgumentException if there is no part with that name
+     */
+    <P extends ReplicatedState> P state(String name, Class<P> type);
+}

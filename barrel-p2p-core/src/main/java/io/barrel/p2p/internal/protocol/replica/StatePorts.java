@@ -1,0 +1,29 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What an {@link OwnedState} uses of its node. On the loop.
+ *
+ * @param self the name of the node
+ * @param incarnation its incarnation at the start
+ * @param clock stamps what this node writes
+ * @param wallMillis milliseconds since 1970; may step
+ * @param clockIsWrong whether the clock is so far ahead of those of other nodes that they refuse what this one writes
+ * @param roster what the roster knows about a member; null if it does not know it
+ * @param random the only source of randomness
+ */
+public record StatePorts(
+        NodeId self,
+        long incarnation,
+        HybridClock clock,
+        LongSupplier wallMillis,
+        BooleanSupplier clockIsWrong,
+        Function<NodeId, @Nullable MemberLiveness> roster,
+        RandomGenerator random) {}

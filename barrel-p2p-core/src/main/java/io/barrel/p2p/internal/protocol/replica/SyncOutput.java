@@ -1,0 +1,23 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.List;
+
+/** An action that a durable replica asks for. */
+public sealed interface SyncOutput extends ReplicaOutput, PartOutput {
+
+    /** Dial the contacts that are not known to be members. Leads to a neighbour, or to {@link SyncInput.ContactsTried}. */
+    record TryContacts() implements SyncOutput {}
+
+    /** Answer with {@link SyncInput.DiskFlushed} when all changes until now are on disk: a peer hands over. */
+    record AwaitDisk(NodeId peer, long session) implements SyncOutput {}
+
+    /** Write entries to a file of their own, before the changes that follow delete them. */
+    record SetAside(List<ReplicaEntry> entries) implements SyncOutput {}
+
+    /** The result of {@link SyncInput.HandOver}. */
+    record HandedOver(NodeId peer, ReplicaMessage.Receipt receipt) implements SyncOutput {}
+
+    /** Tell the client of the replica. */
+    record Report(SyncNotice notice) implements SyncOutput {}
+}

@@ -1,0 +1,30 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.base.memory.MemoryBudget;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * What a durable replica uses of its node. On the loop.
+ *
+ * @param self the name of the node
+ * @param wallMillis milliseconds since 1970; may step
+ * @param memory the heap for values, which all durable replicas of the node share
+ * @param maxTombstones how many removals this replica keeps at most
+ * @param arrivalTimeoutMillis how long a node that gets no response waits before it relies on its own copy
+ * @param hasNeighbours whether the overlay has an active peer, even one that does not know this replica
+ * @param hasPeers whether the roster shows another member as alive or suspected
+ */
+public record SyncPorts(
+        NodeId self,
+        LongSupplier wallMillis,
+        MemoryBudget memory,
+        int maxTombstones,
+        long arrivalTimeoutMillis,
+        BooleanSupplier hasNeighbours,
+        BooleanSupplier hasPeers) {
+
+    /** The bound on the tombstones of each durable replica of a node. */
+    public static final int MAX_TOMBSTONES = 1_000_000;
+}

@@ -1,0 +1,46 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** One round of anti-entropy that this node initiates: its session, and the context for evaluating the result. */
+final class SyncRound {
+
+    final SyncSession session;
+    final boolean withArchive;
+    final boolean handsOver;
+
+    /** When it began, in milliseconds of the monotonic clock. */
+    final long startedAt;
+
+    /** The entries that the peer lacks and did not get, because this copy is stale. */
+    final Set<ReplicaEntry> inDoubt = new LinkedHashSet<>();
+
+    /** When it began, in milliseconds since 1970. */
+    long startedWall;
+
+    /** As {@link Synchronizer} counted when it began. */
+    long epoch;
+
+    boolean responded;
+
+    /** The summary in the peer's first response; null if it sends none. */
+    @Nullable
+    ReplicaSummary peerSummary;
+
+    /** What became of the entries that the peer got. */
+    ReplicaMessage.Receipt receipt = ReplicaMessage.Receipt.RECEIVED;
+
+    SyncRound(SyncSession session, boolean withArchive, boolean handsOver, long startedAt) {
+        this.session = session;
+        this.withArchive = withArchive;
+        this.handsOver = handsOver;
+        this.startedAt = startedAt;
+    }
+
+    NodeId peer() {
+        return session.peer();
+    }
+}

@@ -1,0 +1,72 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.base.memory.MemoryBudget;
+
+/** The state of a durable replica. The loop writes it; any thread may read it. */
+public final class SyncView {
+
+    /** The phase of the synchronization of a replica, in ascending order. */
+    public enum Phase {
+        /** It has refused entries for lack of heap. */
+        FULL,
+        /** It is not synchronized, and has no neighbour. */
+        WAITING,
+        /** It is not synchronized, and syncs with its neighbours. */
+        SYNCHRONIZING,
+        /** It has what its cluster has, as far as it can know. */
+        SYNCHRONIZED
+    }
+
+    volatile Phase phase = Phase.WAITING;
+    volatile boolean hasBeenSynchronized;
+    volatile int entries;
+    volatile int expectedEntries;
+    volatile int tombstones;
+    volatile long horizon;
+    volatile long setAside;
+    private final MemoryBudget memory;
+
+    SyncView(MemoryBudget memory) {
+        this.memory = memory;
+    }
+
+    /** How far its synchronization is. */
+    public Phase phase() {
+        return phase;
+    }
+
+    /** Whether it was synchronized at some time since the start of the node. */
+    public boolean hasBeenSynchronized() {
+        return hasBeenSynchronized;
+    }
+
+    /** How many entries it holds, tombstones included. */
+    public int entries() {
+        return entries;
+    }
+
+    /** The largest entry count that a neighbour has reported while it is not synchronized; otherwise 0. */
+    public int expectedEntries() {
+        return expectedEntries;
+    }
+
+    /** How many of its entries are removals. */
+    public int tombstones() {
+        return tombstones;
+    }
+
+    /** The time of the newest tombstone that it has dropped, in milliseconds since 1970; 0 if there is none. */
+    public long horizon() {
+        return horizon;
+    }
+
+    /** How many entries it has set aside since the start of the node. */
+    public long setAside() {
+        return setAside;
+    }
+
+    /** The heap for values, which all durable replicas of the node share. */
+    public MemoryBudget memory() {
+        return memory;
+    }
+}

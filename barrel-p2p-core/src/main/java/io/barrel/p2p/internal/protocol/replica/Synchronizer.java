@@ -1,0 +1,413 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
+import io.barrel.p2p.wire.NodeId;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this node's copy of a durable replica can be relied on (docs/protocol.md, Synchronization). A copy is
+ * <em>complete</em> from its first synchronization on, and reports that to its peers. A complete copy is
+ * <em>behind</em> after a pause or a time without neighbours, until it has synced again. On the loop.
+ */
+final class Synchronizer implements SyncListener {
+
+    /** How often a copy that is not synchronized syncs with its neighbours, and checks its timeouts. */
+    private static final long POLL_MILLIS = 250;
+
+    /** How often a synchronized copy with entries and neighbours shows that the loop runs. */
+    private static final long HEARTBEAT_MILLIS = 1_000;
+
+    /** With no heartbeat for this long, on either clock, other nodes may have marked this one dead. */
+    private static final long PAUSE_MILLIS = 3_000;
+
+    /** Nodes that start together find each other in this time. */
+    private static final long SETTLE_MILLIS = 1_000;
+
+    /** Contacts are tried again after this time, if that has led to neither a neighbour nor a result. */
+    private static final long CONTACT_RETRY_MILLIS = 4_000;
+
+    /**
+     * How long an unsynchronized copy waits for a response before it retries: a request is lost when its link is
+     * replaced, as after a pause. It doubles each time, so that a slow peer can still respond.
+     */
+    private static final long INITIAL_TIMEOUT_MILLIS = 1_000;
+
+    private final DurableEntryTable table;
+    private final ReplicaHistory history;
+    private final LineageTracker lineages;
+    private final AntiEntropy antiEntropy;
+    private final SyncPorts ports;
+    private final RandomGenerator random;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
+    private final NeighbourSyncTable neighbours = new NeighbourSyncTable();
+    private final SyncView view;
+
+    private boolean started;
+    private boolean left;
+    private boolean complete;
+    private boolean behind;
+
+    /** Whether it is behind because of a pause: then it proves nothing that it finds its peers dead. */
+    private boolean paused;
+
+    /** Whether the monotonic clock has shown that pause: then peers must not synchronize from this copy. */
+    private boolean stalled;
+
+    /** Whether it has refused entries for lack of capacity, and has had none since. */
+    private boolean full;
+
+    /** Whether its contacts refuse this node before its first synchronization: then no timeout applies. */
+    private boolean refused;
+
+    private boolean contactsTried;
+    private long overflows;
+
+    /** The largest entry count that a synchronized peer has reported since this copy was last complete. */
+    private int offered;
+
+    /** Counts the events after which sync sessions that are in progress prove nothing. */
+    private long epoch;
+
+    private long now;
+    private long wall;
+    private long progressAt;
+    private long neighbourAt;
+    private long tryContactsAt;
+    private long contactsTriedAt;
+    private long resumedAt;
+    private long responseTimeout = INITIAL_TIMEOUT_MILLIS;
+
+    /** The period of the timer; 0 if it is not set. */
+    private long period;
+
+    Synchronizer(
+            DurableEntryTable table,
+            AntiEntropy antiEntropy,
+            SyncPorts ports,
+            RandomGenerator random,
+            Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects) {
+        this.table = table;
+        this.history = table.history();
+        this.lineages = new LineageTracker(table, ports, effects::emit);
+        this.antiEntropy = antiEntropy;
+        this.ports = ports;
+        this.random = random;
+        this.effects = effects;
+        this.view = new SyncView(ports.memory());
+    }
+
+    SyncView view() {
+        return view;
+    }
+
+    boolean isSynchronized() {
+        return complete && !behind && !lineages.isStale();
+    }
+
+    /** Advances the time before an input is handled, and detects pauses. */
+    void advanceTime(long when) {
+        long wallNow = ports.wallMillis().getAsLong();
+        boolean heartbeatActive = period != 0 && period <= HEARTBEAT_MILLIS;
+        boolean monotonicPause = when - now >= PAUSE_MILLIS;
+        boolean missed = monotonicPause || wallNow - wall >= PAUSE_MILLIS;
+        now = when;
+        wall = wallNow;
+        if (heartbeatActive && missed) {
+            paused = complete;
+            stalled |= monotonicPause;
+            resumedAt = now;
+            fallBehind();
+        }
+    }
+
+    /** This copy may lack what others have, if there are any. */
+    void fallBehind() {
+        behind = complete && !left && (!neighbours.isEmpty() || ports.hasPeers().getAsBoolean());
+        paused &= behind;
+        stalled &= paused;
+        restart();
+    }
+
+    private void restart() {
+        epoch++;
+        progressAt = now;
+        responseTimeout = INITIAL_TIMEOUT_MILLIS;
+        neighbours.invalidate();
+    }
+
+    void onNeighbourUp(NodeId peer) {
+        boolean first = neighbours.isEmpty();
+        neighbours.add(peer);
+        left = false;
+        refused = false;
+        neighbourAt = now;
+        tryContactsAt = now;
+        if (first) {
+            contactsTried = false;
+            fallBehind();
+        }
+    }
+
+    void onNeighbourDown(NodeId peer) {
+        lineages.onNeighbourDown(peer);
+        if (neighbours.remove(peer) && neighbours.isEmpty()) {
+            fallBehind();
+        }
+    }
+
+    void handle(SyncInput input) {
+        if (input instanceof SyncInput.Started) {
+            if (!started) {
+                started = true;
+                progressAt = now;
+                history.onStarted();
+            }
+        } else if (input instanceof SyncInput.ContactsTried tried) {
+            onContactsTried(tried.result());
+        } else if (input instanceof SyncInput.Left) {
+            left = true;
+            history.save();
+        } else if (input instanceof SyncInput.HandOver handOver) {
+            antiEntropy.handOver(handOver.peer(), now);
+        } else if (input instanceof SyncInput.DiskFlushed disk) {
+            Receipt receipt = left ? Receipt.LEAVING : disk.stored() && !full ? Receipt.STORED : Receipt.REFUSED;
+            effects.send(
+                    disk.request().peer(),
+                    new ReplicaEnvelope(
+                            new ReplicaMessage.Flushed(disk.request().session(), receipt), localSummary(true)));
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+    }
+
+    private void onContactsTried(ContactSearchResult result) {
+        if (result == ContactSearchResult.OUTNUMBERED && !complete && !full && !left) {
+            refused = true;
+            contactsTried = false;
+            return;
+        }
+        contactsTriedAt = contactsTried ? contactsTriedAt : now;
+        contactsTried = true;
+        boolean waitsAlone = !complete && !full && !left && !hasNeighbours();
+        refused = waitsAlone && result == ContactSearchResult.REFUSED;
+        if (waitsAlone && (result == ContactSearchResult.ALONE || result == ContactSearchResult.NO_CONTACT)) {
+            becomeSynchronized();
+        }
+    }
+
+    private boolean hasNeighbours() {
+        return !neighbours.isEmpty() || ports.hasNeighbours().getAsBoolean();
+    }
+
+    /** The timer has fired. */
+    void tick() {
+        period = 0;
+        history.checkpoint();
+        if (full && table.isWithinLimit()) {
+            full = false;
+            restart();
+        }
+        if (isSynchronized() || full || left) {
+            return;
+        }
+        if (refused) {
+            progressAt = now;
+        }
+        if (complete && neighbours.isEmpty() && !paused && !ports.hasPeers().getAsBoolean()) {
+            becomeSynchronized();
+        } else if (!refused && !neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
+            SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, table.countedEntries(), offered);
+            becomeSynchronized();
+            effects.emit(new SyncOutput.Report(timedOut));
+        } else {
+            if (antiEntropy.abandonIfSilent(responseTimeout, now)) {
+                responseTimeout *= 2;
+            }
+            neighbours.names().forEach(neighbour -> antiEntropy.startOrEnqueue(neighbour, now));
+            if (!complete && !contactsTried && areNeighboursExhausted() && now >= tryContactsAt) {
+                tryContactsAt = now + CONTACT_RETRY_MILLIS;
+                effects.emit(new SyncOutput.TryContacts());
+            }
+        }
+    }
+
+    /** Whether no node that this one reaches over its neighbours has anything more for it. */
+    private boolean areNeighboursExhausted() {
+        return hasNeighbours() && neighbours.areExhausted() && now - neighbourAt >= SETTLE_MILLIS;
+    }
+
+    private void becomeSynchronized() {
+        complete = true;
+        refused = false;
+        behind = false;
+        paused = false;
+        stalled = false;
+        offered = 0;
+        history.startLineage(random);
+    }
+
+    /** Updates the phase after an input, and publishes the view. */
+    void afterInput() {
+        checkOverflow();
+        // A contact that is known as a member is not dialled, and may just have joined a neighbour.
+        boolean searched = contactsTried && neighbours.areSyncedSince(contactsTriedAt);
+        if ((stalled || (!complete && started && !full && searched)) && !left && areNeighboursExhausted()) {
+            becomeSynchronized();
+        } else if (behind && !paused && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
+            // They have just started, and copy from this node.
+            behind = false;
+        }
+        arm();
+        publish();
+    }
+
+    private void checkOverflow() {
+        if (table.overflows() != overflows) {
+            overflows = table.overflows();
+            full = true;
+            complete = false;
+            behind = false;
+            paused = false;
+            stalled = false;
+            epoch++;
+        }
+    }
+
+    private void arm() {
+        long next;
+        if (!started) {
+            next = 0;
+        } else if (!isSynchronized() && !left) {
+            next = full ? HEARTBEAT_MILLIS : POLL_MILLIS;
+        } else if (!neighbours.isEmpty() && table.countedEntries() > 0) {
+            next = HEARTBEAT_MILLIS;
+        } else {
+            next = history.isOnDisk() ? ReplicaHistory.CHECKPOINT_MILLIS : 0;
+        }
+        if (next != 0 && (period == 0 || next < period)) {
+            period = next;
+            effects.schedule(new ReplicaTimer.Synchronize(), next);
+        }
+    }
+
+    private void publish() {
+        boolean isSynchronized = isSynchronized();
+        view.entries = table.tree.size();
+        view.expectedEntries = isSynchronized ? 0 : Math.max(offered, neighbours.maxEntries());
+        view.tombstones = table.tombstones();
+        view.horizon = history.horizon();
+        view.setAside = lineages.setAside();
+        SyncView.Phase waiting = neighbours.isEmpty() ? SyncView.Phase.WAITING : SyncView.Phase.SYNCHRONIZING;
+        SyncView.Phase phase = isSynchronized ? SyncView.Phase.SYNCHRONIZED : full ? SyncView.Phase.FULL : waiting;
+        if (phase != view.phase) {
+            if (isSynchronized) {
+                view.hasBeenSynchronized = true;
+            }
+            view.phase = phase;
+            effects.emit(new SyncOutput.Report(new SyncNotice.Changed()));
+        }
+    }
+
+    @Override
+    public ReplicaSummary localSummary(boolean withArchive) {
+        checkOverflow();
+        int distance =
+                complete && !stalled && !lineages.isStale() ? 0 : full ? ReplicaSummary.FAR : neighbours.distance();
+        if (stalled && now - resumedAt < PAUSE_MILLIS) {
+            // Its former neighbours may be about to link again.
+            distance = 1;
+        }
+        return new ReplicaSummary(
+                history.lineage(),
+                history.lineageSince(),
+                history.horizon(),
+                distance,
+                full,
+                table.tree.size(),
+                withArchive);
+    }
+
+    @Override
+    public void onMessage(NodeId peer, @Nullable ReplicaSummary state) {
+        neighbours.onSummary(peer, state);
+        if (state != null && neighbours.stateOf(peer) != null) {
+            lineages.onSummary(peer, state);
+            if (!complete && state.isSynchronized()) {
+                offered = Math.max(offered, state.entries());
+            }
+        }
+    }
+
+    @Override
+    public void onProgress() {
+        progressAt = now;
+    }
+
+    @Override
+    public @Nullable ReplicaSummary summaryOf(NodeId peer) {
+        return neighbours.stateOf(peer);
+    }
+
+    /** Copies with different horizons have different archives, which routine comparisons would find again and again. */
+    @Override
+    public boolean needsArchive(ReplicaSummary peer) {
+        return !full && !peer.full() && (!isSynchronized() || peer.horizon() == history.horizon());
+    }
+
+    @Override
+    public boolean isInDoubt(ReplicaEntry entry) {
+        return lineages.isInDoubt(entry);
+    }
+
+    @Override
+    public boolean freesCapacity(ReplicaEntry entry) {
+        return table.rules().isRemoval(entry);
+    }
+
+    @Override
+    public void onSyncStarted(SyncRound session) {
+        session.epoch = epoch;
+        session.startedWall = wall;
+    }
+
+    @Override
+    public void onSyncCompleted(SyncRound session) {
+        checkOverflow();
+        ReplicaSummary peer = session.peerSummary;
+        if (session.epoch == epoch && !full && lineages.onSyncCompleted(session)) {
+            if (peer == null || session.withArchive || peer.full()) {
+                neighbours.onSyncCompleted(session.peer(), peer == null ? 0 : peer.distance(), session.startedAt);
+            }
+            if (peer == null) {
+                becomeSynchronized();
+            } else if (peer.isSynchronized() && (session.withArchive || isSynchronized())) {
+                history.inherit(peer);
+                becomeSynchronized();
+            }
+        }
+        if (session.handsOver) {
+            history.save();
+            effects.emit(new SyncOutput.HandedOver(session.peer(), session.receipt));
+        }
+    }
+
+    @Override
+    public void onFlushRequested(NodeId peer, long session, ReplicaSummary state) {
+        checkOverflow();
+        if (!complete
+                && !full
+                && !lineages.isStale()
+                && state.isSynchronized()
+                && !history.isStaleRelativeTo(state)
+                && !neighbours.isAnySynchronized()) {
+            // The sync session that the peer initiated is as good as one of this node.
+            history.onSyncCompleted();
+            history.inherit(state);
+            becomeSynchronized();
+        }
+        effects.emit(new SyncOutput.AwaitDisk(peer, session));
+    }
+}

@@ -1,0 +1,16 @@
+package io.barrel.p2p.internal.protocol.rpc;
+
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.messaging.MessagingConfig;
+
+/** What the classes of an {@link Exchange} share. */
+record ExchangeContext(
+        MessagingConfig config,
+        ExchangePorts ports,
+        Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects,
+        ExchangeTimers timers) {
+
+    void emit(ExchangeOutput output) {
+        effects.emit(output);
+    }
+}

@@ -1,0 +1,123 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Probes other members when this node loses several neighbours at once (docs/protocol.md, section 8.4). Others may
+ * have failed too, without a neighbour that could detect it, and this node may have missed which nodes left. It probes
+ * members until some have responded, and two more for each that did not.
+ */
+final class MassFailureProbe {
+
+    /** Probing begins when this many neighbours are lost within {@link #LOSS_WINDOW_MILLIS}. */
+    static final int LOSS_THRESHOLD = 2;
+
+    static final long LOSS_WINDOW_MILLIS = 2_000;
+
+    /** How many members must respond. */
+    static final int REQUIRED_RESPONSES = 3;
+
+    /** How many members are dialled in the first wave; each later wave is twice as large. */
+    static final int FIRST_WAVE = 4;
+
+    /** Time between two waves, in milliseconds. */
+    static final long WAVE_MILLIS = 200;
+
+    /** Max members that are probed after one mass failure. */
+    static final int MAX_PROBES = 64;
+
+    /** The min time between the beginnings of two series of probes, in milliseconds. */
+    static final long MIN_INTERVAL_MILLIS = 1_000;
+
+    private final RosterContext context;
+    private final MemberViewUpdater members;
+    private final Prober prober;
+    private final Deque<Long> losses = new ArrayDeque<>();
+    private final Set<NodeId> dialled = new HashSet<>();
+    private final Set<NodeId> pending = new HashSet<>();
+    private long begunAt = -MIN_INTERVAL_MILLIS;
+    private boolean due;
+    private int waveSize;
+    private int responses;
+
+    MassFailureProbe(RosterContext context, MemberViewUpdater members, Prober prober) {
+        this.context = context;
+        this.members = members;
+        this.prober = prober;
+    }
+
+    /** A neighbour left or failed. */
+    void onNeighborLost(long now) {
+        losses.add(now);
+        losses.removeIf(lostAt -> now - lostAt > LOSS_WINDOW_MILLIS);
+        if (losses.size() >= LOSS_THRESHOLD && !due) {
+            due = true;
+            schedule(Math.max(0, begunAt + MIN_INTERVAL_MILLIS - now));
+        }
+    }
+
+    private void schedule(long delayMillis) {
+        context.schedule(new RosterTimer.ProbeWave(), delayMillis);
+    }
+
+    void onTimer(long now) {
+        if (due) {
+            begin(now);
+        }
+        if (responses < REQUIRED_RESPONSES) {
+            dial(waveSize);
+            waveSize *= 2;
+            if (!pending.isEmpty()) {
+                schedule(WAVE_MILLIS);
+            }
+        }
+    }
+
+    private void begin(long now) {
+        due = false;
+        begunAt = now;
+        losses.clear();
+        dialled.clear();
+        pending.clear();
+        waveSize = FIRST_WAVE;
+        responses = 0;
+    }
+
+    private void dial(int max) {
+        Predicate<NodeId> excluded =
+                node -> dialled.contains(node) || context.links().isLinked(node);
+        for (Peer peer : members.randomAlive(context.random(), Math.min(max, MAX_PROBES - dialled.size()), excluded)) {
+            dialled.add(peer.node());
+            if (prober.dial(peer.node(), SuspicionReason.PROBE_FAILED, true)) {
+                pending.add(peer.node());
+            }
+        }
+    }
+
+    /** A probe ended. Returns whether it belongs to this series. */
+    boolean onProbeEnded(NodeId node, boolean reached) {
+        if (!pending.remove(node)) {
+            return false;
+        }
+        if (reached) {
+            responses++;
+        } else {
+            dial(2);
+        }
+        return true;
+    }
+
+    void stop() {
+        due = false;
+        losses.clear();
+        pending.clear();
+        context.cancel(new RosterTimer.ProbeWave());
+    }
+}

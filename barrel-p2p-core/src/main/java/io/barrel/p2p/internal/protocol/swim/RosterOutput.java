@@ -1,0 +1,44 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.event.P2pEvent;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+
+/** An action that the roster machine asks for. */
+public sealed interface RosterOutput extends ProtocolOutput {
+
+    /** Broadcast to the roster's topic. */
+    record Broadcast(RosterBroadcast broadcast) implements RosterOutput {}
+
+    /**
+     * Dial a member. Ends in {@link RosterInput.ProbeEnded}, never before this call returns.
+     *
+     * @param peer the member
+     * @param lasting whether to keep the link, because it will be needed; else it is closed once the member has
+     *     authenticated
+     */
+    record Probe(Peer peer, boolean lasting) implements RosterOutput {}
+
+    /** A member was reached, and may become a neighbour. */
+    record Met(Peer peer) implements RosterOutput {}
+
+    /** A member is gone but may come back: dial it now and then. */
+    record Remember(Peer peer) implements RosterOutput {}
+
+    /** A member is back, left or was removed: do not dial it any more. */
+    record Forget(NodeId node) implements RosterOutput {}
+
+    /** Whether tombstones must be kept beyond their retention, because a member may come back. Emitted when it changes. */
+    record KeepTombstones(boolean keep) implements RosterOutput {}
+
+    /** Another node knew this node by a later incarnation: it continues with this one, which must be written to disk. */
+    record AdoptIncarnation(long incarnation) implements RosterOutput {}
+
+    /** Publish an event. The roster has changed already. */
+    record Emit(P2pEvent event) implements RosterOutput {}
+
+    /** Something that another node sent was refused. */
+    record Refused(NodeId from, String what, ReplicaPolicy.Refusal refusal) implements RosterOutput {}
+}

@@ -1,0 +1,105 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.wire.MalformedInputException;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which entries of other nodes the roster accepts, and which members it removes. */
+final class RosterPolicy implements ReplicaPolicy {
+
+    /** Max members. */
+    static final int MAX_MEMBERS = 65_536;
+
+    private final LongSupplier wallMillis;
+    private final long maxSkewMillis;
+    private final long retentionMillis;
+    private final Function<ReplicaEntry, @Nullable ReplicaEntry> lookup;
+    private final BooleanSupplier hasCapacity;
+
+    /**
+     * A policy.
+     *
+     * @param lookup returns the present entry with the same key; null if there is none
+     * @param hasCapacity whether another member may be added
+     */
+    RosterPolicy(
+            LongSupplier wallMillis,
+            long maxSkewMillis,
+            long retentionMillis,
+            Function<ReplicaEntry, @Nullable ReplicaEntry> lookup,
+            BooleanSupplier hasCapacity) {
+        this.wallMillis = wallMillis;
+        this.maxSkewMillis = maxSkewMillis;
+        this.retentionMillis = retentionMillis;
+        this.lookup = lookup;
+        this.hasCapacity = hasCapacity;
+    }
+
+    @Override
+    public Optional<Refusal> refusal(ReplicaEntry entry) {
+        if (entry.value() != null && entry.value().size() > RosterCodec.MAX_VALUE) {
+            return Optional.of(Refusal.TOO_LARGE);
+        }
+        MemberEntry member;
+        try {
+            member = RosterCodec.decode(entry);
+        } catch (MalformedInputException e) {
+            return Optional.of(Refusal.MALFORMED);
+        }
+        ReplicaEntry known = lookup.apply(entry);
+        if (isAhead(member, known)) {
+            return Optional.of(Refusal.CLOCK_SKEW);
+        }
+        return known != null || hasCapacity.getAsBoolean() ? Optional.empty() : Optional.of(Refusal.FULL);
+    }
+
+    /** An incarnation that is known already was not ahead when it arrived: if it is now, the clock of this node was set back. */
+    private boolean isAhead(MemberEntry member, @Nullable ReplicaEntry known) {
+        long latest = wallMillis.getAsLong() + maxSkewMillis;
+        boolean laterIncarnation = isAhead(member.incarnation())
+                && (known == null || RosterCodec.decode(known).incarnation() < member.incarnation());
+        return laterIncarnation || member.since() > latest;
+    }
+
+    @Override
+    public boolean isAhead(ByteString version) {
+        return isAhead(ReplicaPolicy.timestamp(version, 0));
+    }
+
+    private boolean isAhead(long incarnation) {
+        return HybridClock.millis(incarnation) > wallMillis.getAsLong() + maxSkewMillis;
+    }
+
+    /**
+     * Whether an incarnation of a member has ended if the member has the other one: that is the later, or the only one that
+     * is not from the future.
+     */
+    boolean isFormer(long incarnation, long other) {
+        boolean ahead = isAhead(incarnation);
+        return ahead == isAhead(other) ? incarnation < other : ahead;
+    }
+
+    @Override
+    public boolean mayExpire(ReplicaEntry entry) {
+        MemberStatus status = RosterCodec.status(entry);
+        return status == MemberStatus.DEAD || status == MemberStatus.LEFT;
+    }
+
+    @Override
+    public boolean isExpired(ReplicaEntry entry) {
+        return mayExpire(entry) && isOld(RosterCodec.decode(entry));
+    }
+
+    /** Whether an entry is older than the retention of dead members. */
+    boolean isOld(MemberEntry member) {
+        return wallMillis.getAsLong() - member.since() > retentionMillis;
+    }
+}

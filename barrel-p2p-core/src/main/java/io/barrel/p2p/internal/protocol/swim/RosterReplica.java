@@ -1,0 +1,386 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.roster.RosterConfig;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The roster of one node: a replica with one entry for each member, which only the member itself and nodes that cannot
+ * reach it write (docs/protocol.md, Roster). There are no heartbeats: a neighbour notices a lost link, and another node a
+ * failed probe. They broadcast that they suspect the member. The member refutes it by increasing its refutation, and any
+ * node that received something from it a moment ago vouches for it.
+ *
+ * <p>It has no thread, no clock and no socket. Not safe for use by several threads, and not re-entrant: its effects must not
+ * call {@link #handle}. {@link #view} is for any thread.
+ */
+public final class RosterReplica {
+
+    /** Links whose incarnation is remembered: many times as many as an active view has. */
+    private static final int MAX_LINK_INCARNATIONS = 256;
+
+    private final RosterContext context;
+    private final Effects<ReplicaMessage, RosterTimer, RosterOutput> effects;
+    private final MemberStore store;
+    private final MemberViewUpdater members;
+    private final SuspicionProtocol suspicionProtocol;
+    private final Prober prober;
+    private final MassFailureProbe massFailureProbe;
+    private final LocalHealthMonitor localHealth;
+    private final LocalMembership local;
+    private final Set<NodeId> neighbors = new HashSet<>();
+    private final Map<NodeId, Long> linkIncarnations = new LinkedHashMap<>();
+    private final long retractWindowMillis;
+    private long now;
+
+    /**
+     * An empty roster, not started.
+     *
+     * @param self this node
+     * @param config parameters of the roster
+     * @param replica parameters of anti-entropy
+     * @param keepAliveMillis how often an active peer that is silent gets a keep-alive
+     * @param idleMillis silence after which a link to an active peer is lost
+     * @param links which links are up, and when traffic arrived over them
+     * @param wallMillis milliseconds since 1970; may step
+     * @param random the only source of randomness
+     * @param effects through which it acts
+     */
+    public RosterReplica(
+            RosterSelf self,
+            RosterConfig config,
+            ReplicaConfig replica,
+            long keepAliveMillis,
+            long idleMillis,
+            RosterLinks links,
+            LongSupplier wallMillis,
+            RandomGenerator random,
+            Effects<ReplicaMessage, RosterTimer, RosterOutput> effects) {
+        this.context = new RosterContext(
+                self.node(), config, keepAliveMillis, links, wallMillis, random, new RosterView(), effects);
+        this.effects = effects;
+        this.store = new MemberStore(context, replica, this::onChanged);
+        this.members = new MemberViewUpdater(self.node(), context.view(), effects::emit);
+        this.local = new LocalMembership(self, context, store, () -> !neighbors.isEmpty());
+        this.suspicionProtocol = new SuspicionProtocol(context, store, members, local::isIsolated);
+        this.prober = new Prober(context, this::present);
+        this.massFailureProbe = new MassFailureProbe(context, members, prober);
+        this.localHealth = new LocalHealthMonitor(2 * idleMillis);
+        this.retractWindowMillis = 2 * idleMillis;
+    }
+
+    /** The roster for applications. Any thread. */
+    public Roster view() {
+        return context.view();
+    }
+
+    /** The liveness of a member; null if it is unknown. */
+    public @Nullable MemberLiveness liveness(NodeId node) {
+        return context.view().liveness(node);
+    }
+
+    /** Equal on nodes whose replicas hold the same. */
+    public long digest() {
+        return store.digest();
+    }
+
+    /** Whether a sync session with another node was completed. */
+    public boolean hasCompletedSync() {
+        return store.hasCompletedSync();
+    }
+
+    /** Adds members without events, as if they had been known for long. Before the start; see {@link #entries}. */
+    public void install(Map<NodeId, ReplicaEntry> entries) {
+        store.install(entries.values());
+        entries.forEach(members::install);
+    }
+
+    /** Entries of members that are alive, which many rosters may share. */
+    public static Map<NodeId, ReplicaEntry> entries(Collection<RosterSelf> alive, long sinceMillis) {
+        Map<NodeId, ReplicaEntry> entries = new LinkedHashMap<>();
+        alive.forEach(self -> entries.put(self.node(), RosterCodec.encode(LocalEntry.alive(self, sinceMillis))));
+        return entries;
+    }
+
+    /**
+     * Handles an event.
+     *
+     * @param input the event
+     * @param when the time, in milliseconds of a clock that never goes back
+     */
+    public void handle(RosterInput input, long when) {
+        now = when;
+        if (local.isJoined()) {
+            long pause = localHealth.detectPause(now);
+            if (pause > 0) {
+                suspicionProtocol.extend(pause);
+            }
+        }
+        if (input instanceof RosterInput.Delivered delivered) {
+            onDelivered(delivered.origin(), delivered.broadcast());
+        } else if (input instanceof RosterInput.Received received) {
+            store.handle(new ReplicaInput.Received(received.from(), received.message()), now);
+        } else if (input instanceof RosterInput.TimerFired fired) {
+            onTimer(fired.timer());
+        } else if (input instanceof RosterInput.NeighborUp up) {
+            onNeighborUp(up.peer());
+        } else if (input instanceof RosterInput.NeighborDown down) {
+            onNeighborDown(down.peer(), down.reason());
+        } else if (input instanceof RosterInput.Linked linked) {
+            onLinked(linked.peer(), linked.incarnation());
+        } else if (input instanceof RosterInput.ProbeEnded ended) {
+            onProbeEnded(ended.peer(), ended.reached());
+        } else if (input instanceof RosterInput.AddressChanged moved) {
+            local.onAddressChanged(moved.address(), now);
+        } else if (input instanceof RosterInput.HigherIncarnationSeen known) {
+            local.onHigherIncarnation(known.incarnation(), now);
+        } else if (input instanceof RosterInput.ClockSetBack setBack) {
+            onClockSetBack(setBack.incarnation());
+        } else if (input instanceof RosterInput.Start) {
+            start();
+        } else if (input instanceof RosterInput.Leave) {
+            leave();
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+    }
+
+    private void start() {
+        if (local.isJoined()) {
+            return;
+        }
+        local.join(now);
+        localHealth.start(now);
+        context.schedule(new RosterTimer.Tick(), LocalHealthMonitor.TICK_MILLIS);
+        scheduleProbe();
+        if (!neighbors.isEmpty()) {
+            // Probes from before the node left ended without a result.
+            probePresumedDead();
+        }
+    }
+
+    private void onClockSetBack(long incarnation) {
+        store.rewriteFutureTimestamps(now).forEach(node -> members.update(node, store.entryOf(node)));
+        local.onClockSetBack(incarnation, now);
+    }
+
+    private void leave() {
+        if (!local.isJoined()) {
+            return;
+        }
+        prober.stop();
+        massFailureProbe.stop();
+        local.leave(now);
+        context.cancel(new RosterTimer.Tick());
+        context.cancel(new RosterTimer.Probe());
+    }
+
+    private void scheduleProbe() {
+        long period = context.config().probePeriod().toMillis();
+        long jitter = context.random().nextLong(-period / 4, period / 4 + 1);
+        context.schedule(new RosterTimer.Probe(), period + jitter);
+    }
+
+    private void onTimer(RosterTimer timer) {
+        if (timer instanceof RosterTimer.OfReplica of) {
+            store.handle(new ReplicaInput.TimerFired(of.timer()), now);
+        } else if (timer instanceof RosterTimer.Suspicion of) {
+            suspicionProtocol.expire(of.node(), now);
+        } else if (!local.isJoined()) {
+            // The other timers are for a node that is in the cluster.
+        } else if (timer instanceof RosterTimer.Vouch of) {
+            suspicionProtocol.onVouchTimer(of, now);
+        } else if (timer instanceof RosterTimer.Tick) {
+            localHealth.onTick(now);
+            context.schedule(timer, LocalHealthMonitor.TICK_MILLIS);
+        } else if (timer instanceof RosterTimer.ProbeWave) {
+            massFailureProbe.onTimer(now);
+        } else if (timer instanceof RosterTimer.Probe) {
+            prober.probeRandom(members.randomAlive(context.random(), context.links()::isLinked));
+            scheduleProbe();
+        } else {
+            throw new UnhandledCaseException(timer);
+        }
+    }
+
+    private void onNeighborUp(NodeId peer) {
+        boolean wasIsolated = neighbors.isEmpty();
+        neighbors.add(peer);
+        store.handle(new ReplicaInput.NeighborUp(peer), now);
+        local.announce(now);
+        if (wasIsolated) {
+            probePresumedDead();
+        }
+    }
+
+    /** Probes the members presumed dead while this node was isolated, before they are accused or shown alive again. */
+    private void probePresumedDead() {
+        members.presumedDead().forEach(node -> prober.enqueue(node, SuspicionReason.LINK_LOST));
+    }
+
+    private void onNeighborDown(NodeId peer, DownReason reason) {
+        neighbors.remove(peer);
+        store.handle(new ReplicaInput.NeighborDown(peer), now);
+        if (!local.isJoined()) {
+            return;
+        }
+        if (reason == DownReason.NODEDOWN && !context.links().isLinked(peer) && !isFormerIncarnation(peer)) {
+            if (localHealth.isHeldOff(now)) {
+                prober.enqueue(peer, SuspicionReason.LINK_LOST);
+            } else {
+                suspicionProtocol.accuse(peer, SuspicionReason.LINK_LOST, now);
+            }
+        }
+        if (reason == DownReason.NODEDOWN || reason == DownReason.GRACEFUL) {
+            massFailureProbe.onNeighborLost(now);
+        }
+        if (neighbors.isEmpty()) {
+            local.onLastNeighborLost();
+            suspicionProtocol.retractRecent(now - retractWindowMillis, now);
+        }
+    }
+
+    /** Whether the lost link was to an earlier incarnation of the peer. */
+    private boolean isFormerIncarnation(NodeId peer) {
+        Long linked = linkIncarnations.remove(peer);
+        MemberEntry held = member(peer);
+        return linked != null && held != null && store.isFormer(linked, held.incarnation());
+    }
+
+    private void onLinked(NodeId peer, long incarnation) {
+        linkIncarnations.remove(peer);
+        linkIncarnations.put(peer, incarnation);
+        if (linkIncarnations.size() > MAX_LINK_INCARNATIONS) {
+            linkIncarnations.remove(linkIncarnations.keySet().iterator().next());
+        }
+        if (local.isJoined()) {
+            suspicionProtocol.onLinked(peer, incarnation, now);
+        }
+    }
+
+    private void onProbeEnded(NodeId node, boolean reached) {
+        Prober.Probe probe = prober.onProbeEnded(node);
+        boolean partOfWave = massFailureProbe.onProbeEnded(node, reached);
+        MemberEntry member = member(node);
+        if (probe == null || !local.isJoined() || member == null || member.incarnation() != probe.incarnation()) {
+            return;
+        }
+        if (reached || context.links().isLinked(node)) {
+            suspicionProtocol.onReached(node, now);
+            if (partOfWave) {
+                store.handle(new ReplicaInput.SyncWith(node), now);
+                effects.emit(new RosterOutput.Met(new Peer(node, member.address())));
+            }
+        } else if (localHealth.isHeldOff(now)) {
+            // The dial may have failed because this process was paused.
+            prober.enqueue(node, probe.reason());
+        } else {
+            suspicionProtocol.accuse(node, probe.reason(), now);
+        }
+    }
+
+    private void onDelivered(NodeId origin, RosterBroadcast broadcast) {
+        if (broadcast instanceof RosterBroadcast.Delta delta) {
+            delta.entries().forEach(entry -> onDelta(origin, entry));
+        } else if (broadcast instanceof RosterBroadcast.Vouch vouch) {
+            // A member does not vouch for itself.
+            if (!origin.equals(vouch.node())) {
+                suspicionProtocol.onReceived(origin, vouch, now);
+            }
+        } else {
+            throw new UnhandledCaseException(broadcast);
+        }
+    }
+
+    private void onDelta(NodeId origin, ReplicaEntry entry) {
+        Optional<Refusal> refusal = store.refusal(entry);
+        if (refusal.isPresent()) {
+            store.refuse(origin, entry, refusal.get());
+            return;
+        }
+        if (store.isExpired(entry)) {
+            return;
+        }
+        MemberEntry member = RosterCodec.decode(entry);
+        NodeId author = member.accuser() == null ? member.node() : member.accuser();
+        if (!author.equals(origin)) {
+            effects.emit(new RosterOutput.Refused(
+                    origin,
+                    member.node() + " " + member.status().word() + " in the name of " + author,
+                    Refusal.FORGED));
+        } else if (member.node().equals(context.self())) {
+            local.onEntryAboutSelf(member, now);
+        } else if (member.accuser() != null) {
+            suspicionProtocol.onReceived(store.isOld(member) ? member.withSince(context.wallMillis()) : member, now);
+        } else {
+            store.merge(origin, entry, now);
+        }
+    }
+
+    private void onChanged(ReplicaOutput.Changed changed) {
+        ReplicaEntry after = changed.after();
+        ReplicaEntry before = changed.before();
+        if (after == null) {
+            if (before != null) {
+                members.update(MemberStore.nodeOf(before.key()), null);
+            }
+            return;
+        }
+        MemberEntry member = RosterCodec.decode(after);
+        NodeId node = member.node();
+        if (node.equals(context.self())) {
+            members.update(node, after);
+            local.onEntryAboutSelf(member, now);
+            return;
+        }
+        suspicionProtocol.onEntryChanged(member, now);
+        if (members.isOverrideStale(member)) {
+            members.clearOverride(node, after);
+        }
+        members.update(node, after);
+    }
+
+    /** Some random members that are shown as alive; fewer than asked for if there are no more, or if very many are gone. */
+    public List<Peer> randomAlive(int max, Predicate<NodeId> excluded) {
+        return members.randomAlive(context.random(), max, excluded);
+    }
+
+    /** Whether a member is shown as alive. */
+    public boolean isAlive(NodeId node) {
+        return members.visibleStatus(node) == MemberStatus.ALIVE;
+    }
+
+    /** The entry of a member in the replica; null if there is none. */
+    @Nullable
+    MemberEntry member(NodeId node) {
+        return store.member(node);
+    }
+
+    /** A member that has not left. */
+    private @Nullable MemberEntry present(NodeId node) {
+        return members.visibleStatus(node) == MemberStatus.LEFT ? null : member(node);
+    }
+}

@@ -1,0 +1,172 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.roster.Suspicion;
+import io.barrel.p2p.wire.NodeId;
+import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The roster as other threads read it. The loop writes it one member at a time, so a change costs no more in a large
+ * cluster than in a small one. A reader sees the current state of each member, or the one of a moment ago.
+ */
+final class RosterView implements Roster {
+
+    /** How many suspicions are remembered. */
+    static final int HISTORY = 256;
+
+    private static final WeakReference<Decoded> NOTHING = new WeakReference<>(null);
+
+    /** The entry that is shown of each member. Only its status is decoded before it is read. */
+    private final Map<NodeId, ReplicaEntry> members = new ConcurrentHashMap<>();
+
+    private final Map<MemberStatus, AtomicInteger> counts = new EnumMap<>(MemberStatus.class);
+    private final Deque<Suspicion> history = new ArrayDeque<>();
+
+    /** Weak, because a member takes several times as much memory decoded, and few are read often. */
+    private volatile WeakReference<Decoded> decoded = NOTHING;
+
+    /** What was read since the last change. */
+    private static final class Decoded {
+
+        final Map<NodeId, Optional<Member>> single = new ConcurrentHashMap<>();
+        volatile @Nullable List<Member> all;
+    }
+
+    RosterView() {
+        for (MemberStatus status : MemberStatus.values()) {
+            counts.put(status, new AtomicInteger());
+        }
+    }
+
+    private AtomicInteger counter(MemberStatus status) {
+        AtomicInteger counter = counts.get(status);
+        if (counter == null) {
+            throw new IllegalStateException("no counter for " + status);
+        }
+        return counter;
+    }
+
+    @Nullable
+    ReplicaEntry get(NodeId node) {
+        return members.get(node);
+    }
+
+    /** The liveness in the version of a member's entry; null if there is none. Not decoded: this is called often. */
+    @Nullable
+    MemberLiveness liveness(NodeId node) {
+        ReplicaEntry entry = members.get(node);
+        if (entry == null) {
+            return null;
+        }
+        MemberStatus status = RosterCodec.status(entry);
+        return new MemberLiveness(
+                RosterCodec.incarnation(entry),
+                status.isPresent(),
+                status == MemberStatus.SUSPECT,
+                status == MemberStatus.LEFT);
+    }
+
+    /** Updates a member; null to remove it. */
+    void update(NodeId node, @Nullable ReplicaEntry shown) {
+        ReplicaEntry before = shown == null ? members.remove(node) : members.put(node, shown);
+        decoded = NOTHING;
+        if (before != null) {
+            counter(RosterCodec.status(before)).decrementAndGet();
+        }
+        if (shown != null) {
+            counter(RosterCodec.status(shown)).incrementAndGet();
+        }
+    }
+
+    @Override
+    public List<Member> members() {
+        Decoded known = decoded();
+        List<Member> all = known.all;
+        if (all == null) {
+            all = members.values().stream()
+                    .map(RosterView::member)
+                    .sorted(Comparator.comparing(Member::node))
+                    .collect(Collectors.toUnmodifiableList());
+            known.all = all;
+        }
+        return all;
+    }
+
+    @Override
+    public Optional<Member> member(NodeId node) {
+        Decoded known = decoded();
+        Optional<Member> member = known.single.getOrDefault(node, Optional.empty());
+        ReplicaEntry entry = member.isPresent() ? null : members.get(node);
+        if (entry != null) {
+            member = Optional.of(member(entry));
+            known.single.put(node, member);
+        }
+        return member;
+    }
+
+    /** It is published before it is filled, so that a change either replaces it or is in it. */
+    private Decoded decoded() {
+        Decoded known = decoded.get();
+        if (known == null) {
+            known = new Decoded();
+            decoded = new WeakReference<>(known);
+        }
+        return known;
+    }
+
+    private static Member member(ReplicaEntry entry) {
+        return RosterCodec.decode(entry).member();
+    }
+
+    @Override
+    public int count(MemberStatus status) {
+        return counter(status).get();
+    }
+
+    @Override
+    public List<Suspicion> suspicions() {
+        synchronized (history) {
+            List<Suspicion> newestFirst = new ArrayList<>(history.size());
+            history.descendingIterator().forEachRemaining(newestFirst::add);
+            return newestFirst;
+        }
+    }
+
+    void addSuspicion(Suspicion suspicion) {
+        synchronized (history) {
+            if (history.size() == HISTORY) {
+                history.removeFirst();
+            }
+            history.addLast(suspicion);
+        }
+    }
+
+    /** A suspicion ended: replaces it, if it is still remembered, by one with its outcome. */
+    void replaceSuspicion(Suspicion open, Suspicion ended) {
+        synchronized (history) {
+            List<Suspicion> all = new ArrayList<>(history);
+            int index = all.lastIndexOf(open);
+            if (index >= 0) {
+                all.set(index, ended);
+                history.clear();
+                history.addAll(all);
+            }
+        }
+    }
+}

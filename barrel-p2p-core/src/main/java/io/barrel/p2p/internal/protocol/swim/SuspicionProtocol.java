@@ -1,0 +1,191 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Suspicion;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The suspicion mechanism of SWIM, from the accusation to the declaration of death: what this node broadcasts about
+ * other members, what it receives about them, and what it shows meanwhile. An isolated node, which has no neighbour or
+ * has left, broadcasts nothing, and presumes members dead only locally.
+ */
+final class SuspicionProtocol {
+
+    private final RosterContext context;
+    private final MemberStore store;
+    private final MemberViewUpdater members;
+    private final SuspicionTable suspicions;
+    private final BooleanSupplier isolated;
+
+    /**
+     * Creates it without suspicions.
+     *
+     * @param isolated whether broadcasts reach no other node: this node has no neighbour, or has left
+     */
+    SuspicionProtocol(RosterContext context, MemberStore store, MemberViewUpdater members, BooleanSupplier isolated) {
+        this.context = context;
+        this.store = store;
+        this.members = members;
+        this.isolated = isolated;
+        this.suspicions = new SuspicionTable(context, this::declareDead, this::withdraw);
+    }
+
+    /** This process was paused, so refutations and vouches may be waiting to be read. */
+    void extend(long millis) {
+        suspicions.extend(millis);
+    }
+
+    /** This node cannot reach a member. */
+    void accuse(NodeId node, SuspicionReason reason, long now) {
+        MemberEntry held = store.member(node);
+        if (held == null || held.status() == MemberStatus.DEAD || held.status() == MemberStatus.LEFT) {
+            // Known to be gone: nothing else is to be presumed of it.
+            members.clearOverride(node, store.entryOf(node));
+            return;
+        }
+        MemberEntry accusation = held.with(MemberStatus.SUSPECT, context.wallMillis(), context.self(), reason);
+        if (isolated.getAsBoolean()) {
+            suspectLocally(accusation);
+        } else if (suspicions.accuse(accusation, held, now)) {
+            members.onAccusedAgain(accusation);
+            store.putAndBroadcast(accusation, now);
+        }
+    }
+
+    /** Another node says that it cannot reach a member, or that the member is dead. */
+    void onReceived(MemberEntry received, long now) {
+        if (received.status() == MemberStatus.DEAD && suspicions.isOldEnoughToConfirm(received, now)) {
+            store.putLocal(received, now);
+            return;
+        }
+        // A death without a suspicion before it counts as an accusation.
+        MemberEntry accusation =
+                received.with(MemberStatus.SUSPECT, received.since(), received.accuser(), received.reason());
+        MemberEntry held = store.member(received.node());
+        if (held == null || !held.supersedes(accusation)) {
+            if (suspicions.accuse(accusation, held, now)) {
+                members.onAccusedAgain(accusation);
+            }
+            store.putLocal(accusation, now);
+        }
+    }
+
+    void onReceived(NodeId voucher, RosterBroadcast.Vouch vouch, long now) {
+        suspicions.vouch(voucher, vouch, now);
+    }
+
+    /** A link to a member is up: if this node accused it, it withdraws the accusation. */
+    void onLinked(NodeId peer, long incarnation, long now) {
+        RosterBroadcast.Vouch withdrawal = suspicions.onAlive(peer, incarnation);
+        if (withdrawal != null) {
+            vouch(withdrawal, now);
+        }
+    }
+
+    /** Time to vouch for a suspect, if that is still necessary. */
+    void onVouchTimer(RosterTimer.Vouch timer, long now) {
+        RosterBroadcast.Vouch vouch = suspicions.dueVouch(timer);
+        if (vouch != null) {
+            vouch(vouch, now);
+        }
+    }
+
+    private void vouch(RosterBroadcast.Vouch vouch, long now) {
+        context.broadcast(vouch);
+        suspicions.vouch(context.self(), vouch, now);
+    }
+
+    /** A suspicion has timed out, or the local suspicion of an isolated node. */
+    void expire(NodeId node, long now) {
+        MemberEntry override = members.overrideOf(node);
+        // If this node has a neighbour, it does not decide alone about a member that it presumed dead: a probe is
+        // under way.
+        if (!suspicions.expire(node, now)
+                && isolated.getAsBoolean()
+                && override != null
+                && override.status() == MemberStatus.SUSPECT) {
+            members.setOverride(dead(override, override.requireAccuser()));
+        }
+    }
+
+    private void declareDead(MemberEntry suspect, boolean broadcast, long now) {
+        if (isolated.getAsBoolean()) {
+            suspicions.end(suspect.node(), Suspicion.Outcome.OVERTAKEN);
+            members.setOverride(dead(suspect, suspect.requireAccuser()));
+        } else if (broadcast) {
+            store.putAndBroadcast(dead(suspect, context.self()), now);
+        } else {
+            // Takes time and accuser from the entry that all nodes have, so that all that decide for themselves get
+            // equal entries.
+            MemberEntry held = store.member(suspect.node());
+            MemberEntry shared = held != null && held.status() == MemberStatus.SUSPECT ? held : suspect;
+            store.putLocal(shared.with(MemberStatus.DEAD, shared.since(), shared.accuser(), shared.reason()), now);
+        }
+    }
+
+    private MemberEntry dead(MemberEntry suspect, NodeId accuser) {
+        return suspect.with(MemberStatus.DEAD, context.wallMillis(), accuser, suspect.requireReason());
+    }
+
+    /** All accusations were wrong. The replica changes when the suspect refutes the suspicion itself. */
+    private void withdraw(OpenSuspicion suspicion) {
+        members.setOverride(suspicion.suspect().with(MemberStatus.ALIVE, context.wallMillis(), null, null));
+    }
+
+    /**
+     * The last neighbour is lost. It is more likely that this node is isolated than that all others died, so it
+     * retracts its latest accusations, which reached no one.
+     */
+    void retractRecent(long since, long now) {
+        for (OpenSuspicion suspicion : suspicions.raisedLocallySince(since)) {
+            MemberEntry before = suspicion.before();
+            if (before != null) {
+                suspicions.end(before.node(), Suspicion.Outcome.OVERTAKEN);
+                store.restore(before, now);
+                suspectLocally(suspicion.suspect());
+            }
+        }
+    }
+
+    private void suspectLocally(MemberEntry suspect) {
+        members.setOverride(suspect);
+        context.schedule(
+                new RosterTimer.Suspicion(suspect.node()),
+                context.config().suspicionTimeout().toMillis());
+    }
+
+    /** A member that was presumed dead was reached. */
+    void onReached(NodeId node, long now) {
+        MemberEntry override = members.overrideOf(node);
+        if (override != null && override.status() != MemberStatus.ALIVE) {
+            members.clearOverride(node, store.entryOf(node));
+            MemberEntry held = store.member(node);
+            if (held != null) {
+                // While it was presumed dead, suspicions of other nodes were ignored.
+                onEntryChanged(held, now);
+            }
+        }
+    }
+
+    /** Begins or ends the suspicion of a member when its entry in the replica changes. */
+    void onEntryChanged(MemberEntry member, long now) {
+        OpenSuspicion open = suspicions.of(member.node());
+        switch (member.status()) {
+            case SUSPECT -> {
+                boolean known = open != null && open.isOf(member.incarnation(), member.refutation());
+                MemberEntry override = members.overrideOf(member.node());
+                if (!known && (override == null || members.isOverrideStale(member))) {
+                    suspicions.learn(member, now);
+                }
+            }
+            case DEAD -> suspicions.end(member.node(), Suspicion.Outcome.CONFIRMED);
+            case ALIVE -> {
+                boolean refuted = open != null && open.suspect().incarnation() == member.incarnation();
+                suspicions.end(member.node(), refuted ? Suspicion.Outcome.REFUTED : Suspicion.Outcome.OVERTAKEN);
+            }
+            case LEFT -> suspicions.end(member.node(), Suspicion.Outcome.OVERTAKEN);
+        }
+    }
+}

@@ -1,0 +1,210 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.roster.Suspicion;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The open suspicions: their accusers, their timeouts, and the vouches against them. */
+final class SuspicionTable {
+
+    /** An accuser that is not the first waits up to this long before it decides, so that not all broadcast the same. */
+    static final int DECISION_JITTER = 1_000;
+
+    /** How many accusers of one suspicion are remembered: with three it is decided as fast as with any number. */
+    static final int MAX_ACCUSERS = 16;
+
+    private final RosterContext context;
+    private final SuspicionTimeouts timeouts;
+    private final VouchTracker vouchTracker;
+    /** Bounded by the number of members. None is removed early, because it would then never be decided. */
+    private final Map<NodeId, OpenSuspicion> open = new LinkedHashMap<>();
+
+    /** Called when a suspect is decided to be dead; {@code tell} says whether this node must broadcast it. */
+    interface DeathListener {
+        void onDead(MemberEntry suspect, boolean broadcast, long now);
+    }
+
+    private final DeathListener deathListener;
+    private final Consumer<OpenSuspicion> withdrawn;
+
+    SuspicionTable(RosterContext context, DeathListener deathListener, Consumer<OpenSuspicion> withdrawn) {
+        this.context = context;
+        this.timeouts = new SuspicionTimeouts(context.config());
+        this.vouchTracker = new VouchTracker(context);
+        this.deathListener = deathListener;
+        this.withdrawn = withdrawn;
+    }
+
+    /**
+     * A node accuses a member whose entry is not greater than this one. Returns whether the accusation was new.
+     *
+     * @param accusation the entry with the status suspect and its accuser
+     * @param before the entry in the replica; null if there is none
+     */
+    boolean accuse(MemberEntry accusation, @Nullable MemberEntry before, long now) {
+        OpenSuspicion suspicion = begin(accusation, before, now);
+        NodeId accuser = accusation.requireAccuser();
+        boolean hasCapacity = suspicion.accusers().size() < MAX_ACCUSERS || accuser.equals(context.self());
+        if (!hasCapacity || !suspicion.accuse(accuser, now)) {
+            return false;
+        }
+        vouchTracker.onAccused(suspicion, accuser);
+        schedule(suspicion, now);
+        return true;
+    }
+
+    /**
+     * A suspicion came by anti-entropy. Its accuser may be gone, so this node decides late, and does not broadcast the
+     * decision.
+     */
+    void learn(MemberEntry accusation, long now) {
+        schedule(begin(accusation, null, now), now);
+    }
+
+    private OpenSuspicion begin(MemberEntry accusation, @Nullable MemberEntry before, long now) {
+        OpenSuspicion suspicion = open.get(accusation.node());
+        if (suspicion != null && suspicion.isOf(accusation.incarnation(), accusation.refutation())) {
+            return suspicion;
+        }
+        end(accusation.node(), Suspicion.Outcome.OVERTAKEN);
+        Suspicion historyEntry = new Suspicion(
+                accusation.node(),
+                accusation.incarnation(),
+                accusation.requireAccuser(),
+                accusation.requireReason(),
+                context.instant(),
+                Suspicion.Outcome.OPEN,
+                null);
+        OpenSuspicion begun = new OpenSuspicion(accusation, before, historyEntry, now);
+        open.put(accusation.node(), begun);
+        context.view().addSuspicion(historyEntry);
+        return begun;
+    }
+
+    private void schedule(OpenSuspicion suspicion, long now) {
+        long delay = Math.max(0, deadline(suspicion) - now);
+        context.schedule(new RosterTimer.Suspicion(suspicion.suspect().node()), delay);
+    }
+
+    /**
+     * An accuser decides when the suspicion has lasted long enough, and at least the shortest time after the last accuser
+     * that made it shorter. A node that is not an accuser waits twice as long, and decides for itself only if the accusers have
+     * failed, too.
+     */
+    private long deadline(OpenSuspicion suspicion) {
+        long timeout = timeouts.of(suspicion.accusers().size());
+        return suspicion.accusers().contains(context.self())
+                ? suspicion.deadline(timeout, timeouts.minMillis())
+                : suspicion.deadline(2 * timeout, 2 * timeouts.minMillis());
+    }
+
+    /** Decides a suspicion if its time is up; false if there is none. */
+    boolean expire(NodeId node, long now) {
+        OpenSuspicion suspicion = open.get(node);
+        if (suspicion == null) {
+            return false;
+        }
+        boolean accuser = suspicion.accusers().contains(context.self());
+        if (now < deadline(suspicion)) {
+            schedule(suspicion, now);
+        } else if (accuser && !suspicion.isFirstAccuser(context.self()) && suspicion.tryDefer()) {
+            context.schedule(
+                    new RosterTimer.Suspicion(node), 1 + context.random().nextInt(DECISION_JITTER));
+        } else {
+            deathListener.onDead(suspicion.suspect(), accuser, now);
+        }
+        return true;
+    }
+
+    /** A node vouches for a suspect. */
+    void vouch(NodeId voucher, RosterBroadcast.Vouch vouch, long now) {
+        OpenSuspicion suspicion = open.get(vouch.node());
+        boolean accused = suspicion != null
+                && suspicion.isOf(vouch.incarnation(), vouch.refutation())
+                && suspicion.accusers().contains(vouch.accuser());
+        if (suspicion == null || !accused || !vouchTracker.tryCount(suspicion, voucher)) {
+            return;
+        }
+        suspicion.vouch(vouch.accuser());
+        vouchTracker.cancel(vouch.node(), vouch.accuser());
+        if (suspicion.hasAccusers()) {
+            schedule(suspicion, now);
+        } else {
+            end(vouch.node(), Suspicion.Outcome.REFUTED);
+            withdrawn.accept(suspicion);
+        }
+    }
+
+    /** Time to vouch for a suspect. Returns null if that is not necessary any more. */
+    RosterBroadcast.@Nullable Vouch dueVouch(RosterTimer.Vouch timer) {
+        vouchTracker.onTimer(timer);
+        OpenSuspicion suspicion = open.get(timer.node());
+        return suspicion == null ? null : vouchTracker.due(suspicion, timer.accuser());
+    }
+
+    /**
+     * A member has proved that it is alive. This node will vouch for it if others accuse it. If this node accuses it
+     * itself, returns the vouch that withdraws its accusation.
+     */
+    RosterBroadcast.@Nullable Vouch onAlive(NodeId node, long incarnation) {
+        OpenSuspicion suspicion = open.get(node);
+        if (suspicion == null || suspicion.suspect().incarnation() != incarnation) {
+            return null;
+        }
+        vouchTracker.expedite(suspicion);
+        if (!suspicion.accusers().contains(context.self())) {
+            return null;
+        }
+        return new RosterBroadcast.Vouch(node, incarnation, suspicion.suspect().refutation(), context.self());
+    }
+
+    /** Ends a suspicion, with either outcome. */
+    void end(NodeId node, Suspicion.Outcome outcome) {
+        OpenSuspicion suspicion = open.remove(node);
+        if (suspicion == null) {
+            return;
+        }
+        context.cancel(new RosterTimer.Suspicion(node));
+        suspicion.accusers().forEach(accuser -> vouchTracker.cancel(node, accuser));
+        Suspicion before = suspicion.historyEntry();
+        context.view().replaceSuspicion(before, before.ended(outcome, context.instant()));
+    }
+
+    @Nullable
+    OpenSuspicion of(NodeId node) {
+        return open.get(node);
+    }
+
+    /**
+     * Whether to accept another node's declaration of a death: the member must have been suspected for long enough,
+     * with some tolerance for clocks.
+     */
+    boolean isOldEnoughToConfirm(MemberEntry dead, long now) {
+        OpenSuspicion suspicion = open.get(dead.node());
+        return suspicion != null
+                && suspicion.isOf(dead.incarnation(), dead.refutation())
+                && now - suspicion.since() >= timeouts.minMillis() / 2;
+    }
+
+    /** Suspicions that only this node has raised, since a point in time. */
+    List<OpenSuspicion> raisedLocallySince(long moment) {
+        List<OpenSuspicion> local = new ArrayList<>();
+        for (OpenSuspicion suspicion : open.values()) {
+            boolean alone =
+                    suspicion.accusers().size() == 1 && suspicion.accusers().contains(context.self());
+            if (alone && suspicion.since() >= moment) {
+                local.add(suspicion);
+            }
+        }
+        return local;
+    }
+
+    void extend(long millis) {
+        open.values().forEach(suspicion -> suspicion.extend(millis));
+    }
+}

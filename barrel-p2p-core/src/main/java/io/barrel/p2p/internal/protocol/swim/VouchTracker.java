@@ -1,0 +1,122 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules and counts vouches: a node with recent traffic from a suspect vouches for it, after a grace period in
+ * which the suspect can refute the suspicion itself. The vouches of a node are bounded, so that a dishonest one can
+ * only delay the decision about a dead member.
+ */
+final class VouchTracker {
+
+    /** How long the suspect has to refute the suspicion itself, in milliseconds. */
+    static final int REFUTE_GRACE_MILLIS = 500;
+
+    /** Nodes wait up to this much longer before they vouch, so that not all do. */
+    static final int JITTER_MILLIS = 500;
+
+    /** A node with a new link to the suspect waits for less than this. */
+    static final int EXPEDITED_DELAY_MILLIS = 100;
+
+    /** Max age of traffic from the suspect, in keep-alive periods: an idle neighbour sends in every second one. */
+    private static final int KEEP_ALIVES = 3;
+
+    /** How many accusations of one member, at one incarnation and refutation, a node can end. */
+    static final int MAX_PER_VOUCHER = 3;
+
+    /** How many all nodes together can end: a node that passes on broadcasts can invent any number of others. */
+    static final int MAX_PER_SUSPECT = SuspicionTable.MAX_ACCUSERS * MAX_PER_VOUCHER;
+
+    /** How many suspects are counted for. */
+    static final int MAX_SUSPECTS = 1_024;
+
+    /** Max scheduled vouches, in all. */
+    static final int MAX_WAITING = 64;
+
+    private final RosterContext context;
+    private final Set<RosterTimer.Vouch> waiting = new HashSet<>();
+    private final Map<NodeId, VouchCount> counted = new LinkedHashMap<>();
+
+    private record VouchCount(long incarnation, long refutation, List<NodeId> vouchers) {
+
+        boolean count(NodeId voucher) {
+            boolean accepted =
+                    vouchers.size() < MAX_PER_SUSPECT && Collections.frequency(vouchers, voucher) < MAX_PER_VOUCHER;
+            return accepted && vouchers.add(voucher);
+        }
+    }
+
+    VouchTracker(RosterContext context) {
+        this.context = context;
+    }
+
+    /** A member was accused: schedules a vouch if there is recent traffic from it. */
+    void onAccused(OpenSuspicion suspicion, NodeId accuser) {
+        schedule(suspicion, accuser, REFUTE_GRACE_MILLIS + context.random().nextInt(JITTER_MILLIS));
+    }
+
+    /** There is a new link to a suspect: it is alive, and may not know yet that it is suspected. */
+    void expedite(OpenSuspicion suspicion) {
+        suspicion
+                .accusers()
+                .forEach(
+                        accuser -> schedule(suspicion, accuser, context.random().nextInt(EXPEDITED_DELAY_MILLIS)));
+    }
+
+    private void schedule(OpenSuspicion suspicion, NodeId accuser, long delay) {
+        NodeId node = suspicion.suspect().node();
+        RosterTimer.Vouch timer = new RosterTimer.Vouch(node, accuser);
+        boolean hasCapacity = waiting.contains(timer) || waiting.size() < MAX_WAITING;
+        if (!accuser.equals(context.self()) && hasCapacity && hasRecentTraffic(node)) {
+            waiting.add(timer);
+            context.schedule(timer, delay);
+        }
+    }
+
+    /** It is no longer necessary to vouch against that accuser. */
+    void cancel(NodeId node, NodeId accuser) {
+        RosterTimer.Vouch timer = new RosterTimer.Vouch(node, accuser);
+        if (waiting.remove(timer)) {
+            context.cancel(timer);
+        }
+    }
+
+    void onTimer(RosterTimer.Vouch timer) {
+        waiting.remove(timer);
+    }
+
+    RosterBroadcast.@Nullable Vouch due(OpenSuspicion suspicion, NodeId accuser) {
+        MemberEntry suspect = suspicion.suspect();
+        boolean objects = suspicion.accusers().contains(accuser) && hasRecentTraffic(suspect.node());
+        return objects
+                ? new RosterBroadcast.Vouch(suspect.node(), suspect.incarnation(), suspect.refutation(), accuser)
+                : null;
+    }
+
+    private boolean hasRecentTraffic(NodeId node) {
+        return context.links().receivedWithin(node, KEEP_ALIVES * context.keepAliveMillis());
+    }
+
+    /** Whether the node may vouch once more for the suspect; if so, it is counted. */
+    boolean tryCount(OpenSuspicion suspicion, NodeId voucher) {
+        MemberEntry suspect = suspicion.suspect();
+        VouchCount count = counted.get(suspect.node());
+        if (count == null || !suspicion.isOf(count.incarnation(), count.refutation())) {
+            count = new VouchCount(suspect.incarnation(), suspect.refutation(), new ArrayList<>());
+            counted.remove(suspect.node());
+            counted.put(suspect.node(), count);
+            if (counted.size() > MAX_SUSPECTS) {
+                counted.remove(counted.keySet().iterator().next());
+            }
+        }
+        return count.count(voucher);
+    }
+}

@@ -1,0 +1,95 @@
+package io.barrel.p2p.internal.runtime;
+
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.discovery.ContactSpec;
+import io.barrel.p2p.discovery.DiscoveryBackend;
+import io.barrel.p2p.discovery.StaticDiscovery;
+import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
+import io.barrel.p2p.internal.runtime.engine.JavaModules;
+import io.barrel.p2p.internal.runtime.engine.NodeContext;
+import io.barrel.p2p.internal.runtime.engine.NodeEngine;
+import io.barrel.p2p.internal.runtime.engine.SharedState;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.security.Cookie;
+import io.barrel.p2p.wire.MalformedInputException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles and starts one run of a node. */
+final class NodeAssembly {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.NodeAssembly");
+
+    private NodeAssembly() {}
+
+    /**
+     * Returns the running engine. If it cannot start, nothing stays open.
+     *
+     * @param onFailure called on any thread when an unexpected error has cut the node's own work short
+     */
+    static NodeEngine start(SharedState shared, Capabilities capabilities, Consumer<Throwable> onFailure) {
+        BarrelP2pConfig config = shared.config;
+        JavaModules.require(config.tls().source() == null);
+        DiscoveryChain discovery = discovery(config);
+        warnAboutCookies(config.auth());
+        NodeContext context = new NodeContext(shared, capabilities, discovery, onFailure);
+        try {
+            NodeEngine engine = new NodeEngine(context);
+            capabilities.runOn(context.threads());
+            engine.start();
+            return engine;
+        } catch (RuntimeException | Error e) {
+            context.abort();
+            throw e;
+        }
+    }
+
+    private static void warnAboutCookies(AuthConfig auth) {
+        if (auth.cookie().isPlaceholder()) {
+            log.atWarn().log("cookie is the well-known default: set a secret one before this node meets others");
+        }
+        if (auth.previousCookies().stream().anyMatch(Cookie::isPlaceholder)) {
+            log.atWarn()
+                    .log("previous-cookies has the well-known default, which lets everybody in: remove it as soon"
+                            + " as all nodes have the new cookie");
+        }
+        if (auth.cookie().hasBlankEnds()) {
+            log.atWarn()
+                    .log("cookie begins or ends with white space, such as a newline; it counts, and a node whose"
+                            + " cookie lacks it is refused");
+        }
+        if (auth.previousCookies().stream().anyMatch(Cookie::hasBlankEnds)) {
+            log.atWarn()
+                    .log("One of previous-cookies begins or ends with white space, such as a newline; it counts,"
+                            + " and the cookie of the other nodes must have it too");
+        }
+    }
+
+    private static DiscoveryChain discovery(BarrelP2pConfig config) {
+        List<DiscoveryBackend> backends = new ArrayList<>();
+        List<ContactSpec> contacts = new ArrayList<>();
+        for (String contact : config.contactNodes()) {
+            contacts.add(parse(contact, config.listenPort()));
+        }
+        if (!contacts.isEmpty()) {
+            backends.add(new StaticDiscovery(contacts));
+        }
+        backends.addAll(config.discovery());
+        return new DiscoveryChain(backends);
+    }
+
+    private static ContactSpec parse(String contact, int defaultPort) {
+        try {
+            return ContactSpec.parse(contact, defaultPort);
+        } catch (MalformedInputException e) {
+            InvalidConfigurationException refusal =
+                    new InvalidConfigurationException("contact-nodes", contact, "cannot be used: " + e.getMessage());
+            refusal.initCause(e);
+            throw refusal;
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package io.barrel.p2p.internal.runtime;
+
+import io.barrel.p2p.NodeFailure;
+import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.base.error.LinkageProblem;
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.runtime.engine.NodeEngine;
+import io.barrel.p2p.internal.runtime.engine.SharedState;
+import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts and stops a node, and takes its {@link Capabilities} through their life cycle. Any thread. */
+public final class NodeLifecycle {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.NodeLifecycle");
+
+    /** How long a stop waits for {@link Capability#onLeaving} before the node leaves. */
+    private static final Duration LEAVING_TIMEOUT = Duration.ofMillis(500);
+
+    public final Capabilities capabilities;
+
+    private final SharedState shared;
+    private final NotRunning notRunning;
+    private final RestartLimit restarts = new RestartLimit();
+
+    /** Kept as it is returned, so that reads allocate nothing. */
+    private volatile Optional<NodeEngine> engine = Optional.empty();
+
+    /** That of the latest start that succeeded. */
+    private volatile @Nullable Supervisor supervisor;
+
+    /**
+     * Creates a node that does not run yet.
+     *
+     * @param misuse logs calls that fail because the node does not run
+     */
+    public NodeLifecycle(SharedState shared, Logger misuse) {
+        this.shared = shared;
+        this.notRunning = new NotRunning(misuse, () -> failure().map(NodeFailure::problem));
+        this.capabilities = new Capabilities(shared, this::running, notRunning);
+        capabilities.registerHandlers(shared.handlers);
+    }
+
+    /** Starts the node, unless it runs. If that fails, nothing stays open. */
+    public synchronized void start() {
+        if (engine.isPresent()) {
+            return;
+        }
+        Supervisor next = new Supervisor(this, restarts);
+        try {
+            engine = Optional.of(NodeAssembly.start(shared, capabilities, next));
+            capabilities.onStarted();
+            supervisor = next;
+        } catch (RuntimeException | Error e) {
+            next.close();
+            // It may run already, but without some of what the application has registered.
+            new ShutdownSteps().step(() -> stop(Duration.ZERO));
+            Optional<LinkageProblem> linkage =
+                    e instanceof NodeStartException ? Optional.empty() : LinkageProblem.in(e);
+            if (linkage.isPresent()) {
+                throw linkage.get().toStartException();
+            }
+            throw e;
+        }
+    }
+
+    /** Stops the node, if it runs. */
+    public synchronized void stop(Duration handOverTimeout) {
+        NodeEngine running = engine.orElse(null);
+        if (running == null) {
+            return;
+        }
+        Supervisor watching = supervisor;
+        if (watching != null) {
+            watching.close();
+        }
+        try {
+            ShutdownSteps ending = new ShutdownSteps();
+            ending.step(this::awaitLeaving);
+            ending.step(() -> running.stop(handOverTimeout));
+            ending.throwIfFailed();
+        } finally {
+            notRunning.onStopped();
+            capabilities.onClosed();
+            engine = Optional.empty();
+            capabilities.onStopped();
+        }
+    }
+
+    /** Waits a moment for listeners to shards, so that they stop before the next owners begin. */
+    private void awaitLeaving() {
+        CompletableFuture<Void> ready = capabilities.onLeaving();
+        try {
+            if (!ready.isDone()) {
+                shared.runtime.await(ready, LEAVING_TIMEOUT);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            // A warning follows if the calls outlast the stop too.
+            log.atDebug().setCause(e).log("Leaving before all calls of lost have returned");
+        }
+    }
+
+    /** The engine; empty while the node does not run. */
+    public Optional<NodeEngine> running() {
+        return engine;
+    }
+
+    /** Whether the node runs, and has not been stopped since the start that created this supervisor. */
+    boolean isRunOf(Supervisor of) {
+        return engine.isPresent() && of.equals(supervisor);
+    }
+
+    /** Whether the node runs, but has left the overlay. */
+    boolean hasLeft() {
+        return running().filter(NodeEngine::hasLeft).isPresent();
+    }
+
+    /** The unexpected error that has stopped the node; empty if there was none since its latest start. */
+    public Optional<NodeFailure> failure() {
+        Supervisor latest = supervisor;
+        return latest == null ? Optional.empty() : latest.failure();
+    }
+}

@@ -1,0 +1,53 @@
+package io.barrel.p2p.internal.runtime;
+
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.state.claim.NameSharing;
+import io.barrel.p2p.internal.state.scope.NameConflicts;
+import io.barrel.p2p.scope.NameConflict.Kind;
+import java.util.List;
+import java.util.Map;
+
+/** Reports the groups of claims that this node shares with another application, or may share, by kind and name. On the loop. */
+final class ScopeConflictReporter implements Capability {
+
+    /** The group name prefix of each kind. A lock is an election, so it comes first. */
+    private static final List<Map.Entry<String, Kind>> KINDS = List.of(
+            Map.entry("leader:shedlock:", Kind.LOCK),
+            Map.entry("leader:", Kind.ELECTION),
+            Map.entry("shards:", Kind.SHARDS),
+            Map.entry("job:", Kind.JOB));
+
+    private final NameConflicts conflicts;
+
+    ScopeConflictReporter(NameConflicts conflicts) {
+        this.conflicts = conflicts;
+    }
+
+    @Override
+    public void onNotice(StateNotice notice) {
+        if (notice instanceof NameSharing.Changed changed) {
+            KINDS.stream()
+                    .filter(kind -> changed.group().startsWith(kind.getKey()))
+                    .findFirst()
+                    .ifPresent(kind -> warn(
+                            kind.getValue(),
+                            changed.group().substring(kind.getKey().length()),
+                            changed.sharing()));
+        }
+    }
+
+    private void warn(Kind kind, String name, NameSharing sharing) {
+        if (name.isEmpty()) {
+            // The election of the coordinator of locks, which applications share without harm.
+            return;
+        }
+        if (kind == Kind.LOCK) {
+            // A node takes part only while it uses the lock, and the conflict outlasts that.
+            sharing.conflicts().forEach(application -> conflicts.report(kind, name, application));
+        } else {
+            conflicts.replace(kind, name, sharing.conflicts());
+        }
+        sharing.unknown().forEach(node -> conflicts.reportUnknown(kind, name, node));
+    }
+}

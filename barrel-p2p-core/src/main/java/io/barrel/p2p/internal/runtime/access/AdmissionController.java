@@ -1,0 +1,137 @@
+package io.barrel.p2p.internal.runtime.access;
+
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.security.AdmissionPolicy;
+import io.barrel.p2p.security.Candidate;
+import io.barrel.p2p.wire.AuthFailure;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Evaluates the admission policies for peers off the loop, and delivers the result on it. Confined to the loop,
+ * except for the policies.
+ */
+public final class AdmissionController {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.access.Admissions");
+
+    private final List<AdmissionPolicy> policies;
+    private final long timeoutMillis;
+    private final Loop loop;
+    private final ExecutorService executor;
+
+    /**
+     * Uses those policies, all of which must admit a peer.
+     *
+     * @param timeoutMillis how long all of them together may take for one peer
+     * @param executor runs policies; bounded
+     */
+    public AdmissionController(
+            List<AdmissionPolicy> policies, long timeoutMillis, Loop loop, ExecutorService executor) {
+        this.policies = policies;
+        this.timeoutMillis = timeoutMillis;
+        this.loop = loop;
+        this.executor = executor;
+    }
+
+    /**
+     * Evaluates the policies for a peer.
+     *
+     * @param callback called once, at once or later on the loop, with the reason for a refusal, or null
+     */
+    void evaluate(Candidate candidate, Consumer<@Nullable AuthFailure> callback) {
+        if (policies.isEmpty()) {
+            callback.accept(null);
+            return;
+        }
+        Evaluation evaluation = new Evaluation(candidate, callback);
+        try {
+            Future<?> task = executor.submit(evaluation::evaluate);
+            evaluation.deadline = loop.schedule(() -> evaluation.expire(task), timeoutMillis);
+        } catch (RejectedExecutionException e) {
+            log.atWarn()
+                    .addKeyValue("peer", candidate.node())
+                    .log("{} is refused: too many peers wait for the admission policies", candidate.node());
+            callback.accept(AuthFailure.REJECTED);
+        }
+    }
+
+    /** The evaluation for one peer, which completes exactly once, whatever the policies do. */
+    private final class Evaluation {
+
+        private final Candidate candidate;
+        private final Consumer<@Nullable AuthFailure> callback;
+        private Loop.@Nullable Cancellable deadline;
+        private boolean completed;
+        private volatile boolean expired;
+        private volatile @Nullable AdmissionPolicy currentPolicy;
+
+        Evaluation(Candidate candidate, Consumer<@Nullable AuthFailure> callback) {
+            this.candidate = candidate;
+            this.callback = callback;
+        }
+
+        /** Off the loop. */
+        void evaluate() {
+            AuthFailure refusal = policies.stream().allMatch(this::admits) ? null : AuthFailure.REJECTED;
+            try {
+                loop.execute(() -> complete(refusal));
+            } catch (RejectedExecutionException e) {
+                log.atDebug()
+                        .addKeyValue("peer", candidate.node())
+                        .log("The answer of the admission policies is not needed: the node stops");
+            }
+        }
+
+        private boolean admits(AdmissionPolicy policy) {
+            currentPolicy = policy;
+            try {
+                boolean admitted = policy.admits(candidate);
+                log.atDebug()
+                        .addKeyValue("peer", candidate.node())
+                        .log("{} {} {}", policy, admitted ? "admits" : "refuses", candidate.node());
+                return admitted;
+            } catch (RuntimeException | Error e) {
+                // Once the time is up, or the node stops, it may throw because it was interrupted.
+                (expired || executor.isShutdown() ? log.atDebug() : log.atError())
+                        .setCause(e)
+                        .addKeyValue("peer", candidate.node())
+                        .log("{} is refused: the admission policy {} failed", candidate.node(), policy);
+                return false;
+            }
+        }
+
+        private void expire(Future<?> task) {
+            expired = true;
+            task.cancel(true);
+            AdmissionPolicy slowPolicy = currentPolicy;
+            log.atWarn()
+                    .addKeyValue("peer", candidate.node())
+                    .log(
+                            "{} is refused: {} within {} ms, half of auth.handshake-timeout",
+                            candidate.node(),
+                            slowPolicy == null
+                                    ? "no admission policy was free for it"
+                                    : "the admission policy " + slowPolicy + " did not answer",
+                            timeoutMillis);
+            complete(AuthFailure.REJECTED);
+        }
+
+        private void complete(@Nullable AuthFailure refusal) {
+            if (completed) {
+                return;
+            }
+            completed = true;
+            if (deadline != null) {
+                deadline.cancel();
+            }
+            callback.accept(refusal);
+        }
+    }
+}

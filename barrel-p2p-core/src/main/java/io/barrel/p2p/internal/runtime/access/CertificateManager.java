@@ -1,0 +1,202 @@
+package io.barrel.p2p.internal.runtime.access;
+
+import io.barrel.p2p.event.KeyRotated;
+import io.barrel.p2p.internal.io.keys.NodeKeys;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.link.Transport;
+import io.barrel.p2p.security.CertificateSource;
+import io.barrel.p2p.security.NodeCertificate;
+import io.barrel.p2p.security.TlsConfig;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Manages the TLS certificate of a running node: activates a changed one, takes new ones from their source, warns
+ * before it expires, and rotates it if that is configured.
+ */
+public final class CertificateManager {
+
+    /** How often the expiry of the certificate is checked, in milliseconds. */
+    static final long CHECK_PERIOD = TimeUnit.MINUTES.toMillis(10);
+
+    private static final Duration WARN_BEFORE = Duration.ofDays(30);
+    private static final long WARN_PERIOD = TimeUnit.DAYS.toMillis(1);
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.access.CertificateUpkeep");
+
+    private final TlsConfig config;
+    private final NodeKeys keys;
+    private final Transport transport;
+    private final Loop loop;
+    private final Clock clock;
+    private final Executor disk;
+    private final Ports ports;
+    private final AtomicBoolean rotating = new AtomicBoolean();
+    private CertificateSource.@Nullable Registration registration;
+    private @Nullable ExpiryWarning lastWarning;
+
+    /**
+     * The callbacks for a certificate that changes or expires.
+     *
+     * @param renewLinks replaces links that were made with another certificate; on the loop
+     * @param rotate creates a new one, as an operator would; blocks on the disk
+     * @param events takes events
+     */
+    public record Ports(Runnable renewLinks, Runnable rotate, Consumer<KeyRotated> events) {}
+
+    /** When it was logged that the certificate expires or has expired. */
+    private record ExpiryWarning(Instant end, boolean expired, long at) {}
+
+    /**
+     * Does nothing yet.
+     *
+     * @param disk runs rotations
+     */
+    public CertificateManager(
+            TlsConfig config, NodeKeys keys, Transport transport, Clock clock, Executor disk, Ports ports) {
+        this.config = config;
+        this.keys = keys;
+        this.transport = transport;
+        this.loop = transport.loop();
+        this.clock = clock;
+        this.disk = disk;
+        this.ports = ports;
+    }
+
+    /** Begins. Not on the loop. */
+    public void start() {
+        CertificateSource source = config.source();
+        if (source != null) {
+            synchronized (this) {
+                registration = source.onChange(this::onSourceChanged);
+            }
+            // The source may have changed since the node was created.
+            onSourceChanged(source.current());
+        }
+        loop.execute(this::check);
+    }
+
+    /** Uses no more certificates from the source. */
+    public synchronized void stop() {
+        if (registration != null) {
+            registration.close();
+            registration = null;
+        }
+    }
+
+    /**
+     * The node's keys have another certificate: new connections use it, and links that were made with another one are
+     * replaced. Any thread but the loop.
+     */
+    public synchronized void onChanged() {
+        // Read here, so that the later one of two simultaneous changes counts, in whatever order they get here.
+        use(keys.certificate());
+        renewLinks();
+    }
+
+    private synchronized void onSourceChanged(NodeCertificate next) {
+        if (next.fingerprint().equals(keys.certificate().fingerprint())) {
+            return;
+        }
+        try {
+            use(next);
+        } catch (IllegalArgumentException e) {
+            log.atError().setCause(e).log("The new certificate cannot be used; the previous one stays in use");
+            return;
+        }
+        keys.replaceCertificate(next);
+        renewLinks();
+        ports.events().accept(new KeyRotated(KeyRotated.Kind.CERTIFICATE, next.fingerprint()));
+    }
+
+    private void use(NodeCertificate certificate) {
+        transport.certificate(certificate.privateKey(), certificate.x509());
+    }
+
+    private void renewLinks() {
+        try {
+            loop.execute(ports.renewLinks());
+        } catch (RejectedExecutionException e) {
+            log.atDebug().log("Links are not replaced: the node stops");
+        }
+    }
+
+    private void check() {
+        loop.schedule(this::check, CHECK_PERIOD);
+        checkExpiry();
+    }
+
+    /** Checks whether the certificate expires soon; also called when the clock was set. On the loop. */
+    public void checkExpiry() {
+        Instant begin = keys.certificate().x509().getNotBefore().toInstant();
+        Instant end = keys.certificate().x509().getNotAfter().toInstant();
+        if (config.source() == null && begin.isAfter(clock.instant())) {
+            // Made while the clock was ahead.
+            if (rotating.compareAndSet(false, true)) {
+                rotate(end);
+            }
+            return;
+        }
+        Duration remaining = Duration.between(clock.instant(), end);
+        Duration rotateBefore = config.autoRotateBefore();
+        if (rotateBefore == null) {
+            if (remaining.compareTo(WARN_BEFORE) < 0) {
+                warnOfExpiry(end, remaining.isNegative());
+            }
+        } else if (remaining.compareTo(rotateBefore) <= 0 && rotating.compareAndSet(false, true)) {
+            rotate(end);
+        }
+    }
+
+    private void warnOfExpiry(Instant end, boolean expired) {
+        ExpiryWarning before = lastWarning;
+        if (before != null
+                && before.end().equals(end)
+                && before.expired() == expired
+                && loop.now() - before.at() < WARN_PERIOD) {
+            return;
+        }
+        lastWarning = new ExpiryWarning(end, expired, loop.now());
+        CertificateSource source = config.source();
+        String remedy = source == null
+                ? "rotate it, or set tls.auto-rotate-before to have it rotated automatically"
+                : "renew it in " + source.origin();
+        if (expired) {
+            log.atError().addKeyValue("node", keys.node()).log("The TLS certificate ended at {}: {}", end, remedy);
+        } else {
+            log.atWarn().addKeyValue("node", keys.node()).log("The TLS certificate ends at {}: {}", end, remedy);
+        }
+    }
+
+    private void rotate(Instant end) {
+        try {
+            disk.execute(() -> {
+                try {
+                    ports.rotate().run();
+                } catch (RuntimeException e) {
+                    log.atError()
+                            .setCause(e)
+                            .addKeyValue("node", keys.node())
+                            .log(
+                                    "The TLS certificate ends at {} and could not be rotated; that is tried again in {} min",
+                                    end,
+                                    TimeUnit.MILLISECONDS.toMinutes(CHECK_PERIOD));
+                } finally {
+                    rotating.set(false);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            rotating.set(false);
+            log.atWarn().addKeyValue("node", keys.node()).log("The disk is too busy to rotate the TLS certificate now");
+        }
+    }
+}

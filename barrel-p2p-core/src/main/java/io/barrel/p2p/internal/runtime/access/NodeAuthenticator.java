@@ -1,0 +1,188 @@
+package io.barrel.p2p.internal.runtime.access;
+
+import io.barrel.p2p.event.AuthenticationFailed;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.PeerKeySucceeded;
+import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.io.keys.AuthStatistics;
+import io.barrel.p2p.internal.io.keys.FileTrustStore;
+import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
+import io.barrel.p2p.internal.protocol.handshake.Authenticator;
+import io.barrel.p2p.internal.protocol.handshake.Handshake;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeOutput;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeParameters;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
+import io.barrel.p2p.internal.protocol.handshake.PinChange;
+import io.barrel.p2p.security.Candidate;
+import io.barrel.p2p.security.Pin;
+import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.security.TrustStoreFullException;
+import io.barrel.p2p.wire.AuthFailure;
+import io.barrel.p2p.wire.NodeId;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Authenticates connections on behalf of a node: on the loop, except for admission policies and for pins, which are
+ * written on the disk thread.
+ */
+public final class NodeAuthenticator implements Authenticator {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.access.NodeAuthenticator");
+
+    private final Handshake.Factory handshakes;
+    private final FileTrustStore trust;
+    private final AuthStatistics statistics;
+    private final BiPredicate<NodeId, Session> stale;
+    private final AdmissionController admissions;
+    private final Executor loop;
+    private final Executor disk;
+    private final Consumer<NodeEvent> events;
+    private final ClockSkewMonitor clocks;
+
+    /** Whether the last pin could not be written. Used by the disk's thread only. */
+    private boolean diskFailing;
+
+    /**
+     * An authenticator.
+     *
+     * @param stale whether a later start of that node is linked already
+     * @param admissions asked about peers that are not stale
+     */
+    public NodeAuthenticator(
+            Handshake.Factory handshakes,
+            FileTrustStore trust,
+            AuthStatistics statistics,
+            BiPredicate<NodeId, Session> stale,
+            AdmissionController admissions,
+            Executor loop,
+            Executor disk,
+            Consumer<NodeEvent> events,
+            ClockSkewMonitor clocks) {
+        this.handshakes = handshakes;
+        this.trust = trust;
+        this.statistics = statistics;
+        this.stale = stale;
+        this.admissions = admissions;
+        this.loop = loop;
+        this.disk = disk;
+        this.events = events;
+        this.clocks = clocks;
+    }
+
+    @Override
+    public Handshake create(HandshakeParameters connection, Consumer<HandshakeOutput> outputs) {
+        clocks.beforeHandshake();
+        return handshakes.create(connection, outputs);
+    }
+
+    @Override
+    public void admit(AuthenticatedPeer peer, boolean incoming, Consumer<@Nullable AuthFailure> callback) {
+        if (stale.test(peer.node(), peer.session())) {
+            callback.accept(AuthFailure.STALE_INCARNATION);
+            return;
+        }
+        admissions.evaluate(
+                new Candidate(
+                        peer.node(),
+                        peer.publicKey(),
+                        peer.session().address(),
+                        peer.session().metadata(),
+                        peer.assurance(),
+                        incoming),
+                callback);
+    }
+
+    @Override
+    public void storePin(PinChange change, Consumer<@Nullable AuthFailure> callback) {
+        NodeId node = change.node();
+        try {
+            disk.execute(() -> {
+                AuthFailure refusal = pin(change);
+                runOnLoop(node, () -> callback.accept(refusal));
+            });
+        } catch (RejectedExecutionException e) {
+            log.atWarn().addKeyValue("peer", node).log("No pin for {}: the disk does not keep up", node);
+            callback.accept(AuthFailure.INTERNAL_ERROR);
+        }
+    }
+
+    private void runOnLoop(NodeId node, Runnable callback) {
+        try {
+            loop.execute(callback);
+        } catch (RejectedExecutionException e) {
+            log.atDebug().addKeyValue("peer", node).log("The result of pinning is not needed: the node stops");
+        }
+    }
+
+    private @Nullable AuthFailure pin(PinChange change) {
+        NodeId node = change.node();
+        Optional<Pin> before = trust.find(node);
+        try {
+            // Two handshakes of one name may be in flight: the first key pinned is the key.
+            if (!trust.apply(change)) {
+                return AuthFailure.KEY_MISMATCH;
+            }
+            if (diskFailing) {
+                diskFailing = false;
+                log.atInfo().log("Keys can be pinned again");
+            }
+            reportNewKey(node, before.map(Pin::publicKey).orElse(null), change.publicKey());
+            return null;
+        } catch (TrustStoreFullException e) {
+            log.atWarn().addKeyValue("peer", node).log("No pin for {}: {}", node, e.getMessage());
+            return AuthFailure.REJECTED;
+        } catch (UncheckedIOException e) {
+            logDiskFailure(node, e);
+            return AuthFailure.INTERNAL_ERROR;
+        }
+    }
+
+    /** Logged as an error once, because a full disk stays full, and refused peers try again and again. */
+    private void logDiskFailure(NodeId node, UncheckedIOException failure) {
+        if (!diskFailing) {
+            diskFailing = true;
+            log.atError()
+                    .addKeyValue("peer", node)
+                    .log("New peers are refused until their keys can be pinned again: {}", failure.getMessage());
+        }
+        log.atDebug().addKeyValue("peer", node).setCause(failure).log("No pin for {}", node);
+    }
+
+    private void reportNewKey(NodeId node, @Nullable PublicKey old, PublicKey key) {
+        if (old == null) {
+            log.atInfo()
+                    .addKeyValue("peer", node)
+                    .addKeyValue("fingerprint", key.fingerprint())
+                    .log("Pinned the key of {} on first use", node);
+        } else if (!old.equals(key)) {
+            log.atWarn()
+                    .addKeyValue("peer", node)
+                    .addKeyValue("oldFingerprint", old.fingerprint())
+                    .addKeyValue("fingerprint", key.fingerprint())
+                    .log("{} has a new key, signed by its old one: it is pinned instead", node);
+            events.accept(new PeerKeySucceeded(node, old.fingerprint(), key.fingerprint()));
+        }
+    }
+
+    @Override
+    public void onHandshakeCompleted(HandshakeReport report) {
+        statistics.record(report);
+        AuthFailure failure = report.failure();
+        NodeId node = report.node();
+        Long clockAhead = report.clockAheadMillis();
+        if (node != null && clockAhead != null && (failure == null || failure == AuthFailure.TIMESTAMP_SKEW)) {
+            clocks.onClockSample(node, clockAhead, failure == null);
+        }
+        if (failure != null && !report.isMisdirected()) {
+            events.accept(new AuthenticationFailed(report.node(), report.address(), report.incoming(), failure));
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.BufferPool;
+import io.barrel.p2p.internal.base.memory.MemoryBudget;
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.client.MessagingPort;
+import io.barrel.p2p.internal.client.stream.StreamPort;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.rpc.Batch;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
+import io.barrel.p2p.internal.runtime.loop.HandlerContext;
+import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.metrics.RequestStatistics;
+import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.messaging.MessagingStatus;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the messaging API to the protocol: submits outbound messages, and dispatches inbound ones to handlers. */
+public final class ApplicationMessages implements MessagingPort {
+
+    /** How many messages may be in flight. */
+    static final int MAX_PENDING = 65_536;
+
+    /** How often queue utilization is sampled while messages are in flight, in milliseconds. */
+    static final long SAMPLE_MILLIS = 1_000;
+
+    /** How long it may take to link two nodes again. */
+    private static final long RELINK_TIMEOUT_MILLIS = 10_000;
+
+    private final MessagingParts parts;
+    private final LoopCallQueue requests;
+    private final Consumer<ExchangeInput> machine;
+    private final RequestStatistics statistics;
+    private final HandlerDispatcher dispatcher;
+    private final InFlightLimit limit;
+    private final BufferPool pool = new BufferPool();
+    private final OneWayBatcher casts;
+    private final Loop loop;
+    private final DoubleSupplier maxQueueUtilization;
+    private boolean sampling;
+    private volatile double queueUtilization;
+
+    /**
+     * Creates an instance with no messages.
+     *
+     * @param machine takes inputs, on the loop
+     * @param maxQueueUtilization the highest utilization among the send queues; called on the loop
+     */
+    public ApplicationMessages(
+            MessagingParts parts,
+            LoopCallQueue requests,
+            Consumer<ExchangeInput> machine,
+            RequestStatistics statistics,
+            Loop loop,
+            DoubleSupplier maxQueueUtilization) {
+        this.parts = parts;
+        this.requests = requests;
+        this.machine = machine;
+        this.statistics = statistics;
+        this.loop = loop;
+        this.maxQueueUtilization = maxQueueUtilization;
+        this.limit = new InFlightLimit("messages", MAX_PENDING, parts.memory().sent());
+        this.casts = new OneWayBatcher(this, requests, limit);
+        this.dispatcher = new HandlerDispatcher(parts, input -> requests.post(() -> feed(input)), loop);
+    }
+
+    /** The payload is copied once the limit has room for it. */
+    @Override
+    public CompletableFuture<ByteBuffer> submit(
+            NodeId to,
+            String address,
+            ByteBuffer payload,
+            Map<String, String> context,
+            boolean wantsReply,
+            long timeoutMillis) {
+        int size = NodeMemory.MESSAGE_OVERHEAD_BYTES
+                + payload.remaining()
+                + (context.isEmpty() ? 0 : Bounds.bytes(context));
+        boolean batchable = !wantsReply && context.isEmpty() && Batch.fits(1, payload.remaining());
+        if (batchable && HandlerContext.current() == null && limit.tryAcquire(size) == null) {
+            return casts.send(to, address, payload, size, timeoutMillis);
+        }
+        CompletableFuture<ByteBuffer> future = requests.submit(
+                limit, size, new MessageCall(this, to, address, payload, context, wantsReply, timeoutMillis));
+        casts.invalidate(to, address);
+        return future;
+    }
+
+    /** The buffers into which payloads are copied. */
+    BufferPool pool() {
+        return pool;
+    }
+
+    /** Sends a batch of one-way messages. On the loop. */
+    void submit(OutboundCall batch) {
+        feed(new ExchangeInput.Submit(batch));
+    }
+
+    /** A call for one message of a batch that had to be split. On the loop. */
+    LoopCall<ByteBuffer> request(
+            NodeId to, String address, ByteBuffer payload, long timeoutMillis, OneWayMessage cast) {
+        MessageCall call = new MessageCall(this, to, address, payload, Map.of(), false, timeoutMillis);
+        return new LoopCall<>(requests, call, limit, cast.size, cast);
+    }
+
+    /** Links this node to another one by sending an empty request. */
+    public CompletableFuture<ByteBuffer> ensureLinked(NodeId node) {
+        return submit(node, StreamPort.ADDRESS, ByteBuffer.allocate(0), Map.of(), true, RELINK_TIMEOUT_MILLIS);
+    }
+
+    @Override
+    public MessagingStatus status() {
+        return new MessagingStatus(
+                limit.inFlight(), dispatcher.handling(), parts.handlers().size());
+    }
+
+    /** Utilization of the in-flight limit, from 0 to 1. Any thread. */
+    public double utilization() {
+        return limit.utilization();
+    }
+
+    /**
+     * The highest utilization of a queue to one address of one node, from 0 to 1, sampled within the last second. Any
+     * thread.
+     */
+    public double maxQueueUtilization() {
+        return queueUtilization;
+    }
+
+    private void sampleQueues() {
+        queueUtilization = maxQueueUtilization.getAsDouble();
+        sampling = limit.inFlight() > 0 || queueUtilization > 0;
+        if (sampling) {
+            loop.schedule(this::sampleQueues, SAMPLE_MILLIS);
+        }
+    }
+
+    /** Passes an event of this node to the exchange. On the loop. */
+    void feed(ExchangeInput input) {
+        machine.accept(input);
+        if (input instanceof ExchangeInput.HandlerReturned taken) {
+            dispatcher.onFinished(taken.delivery());
+        }
+        if (!sampling && limit.inFlight() > 0) {
+            sampling = true;
+            loop.schedule(this::sampleQueues, SAMPLE_MILLIS);
+        }
+    }
+
+    /** Prevents handlers that wait for each other from blocking all threads. On the loop, after each input. */
+    public void preventStarvation() {
+        dispatcher.preventStarvation();
+    }
+
+    /** Applies an output of the messaging protocol. On the loop. */
+    public void apply(ExchangeOutput output) {
+        if (output instanceof ExchangeOutput.Deliver deliver) {
+            dispatcher.deliver(deliver.delivery());
+        } else if (output instanceof ExchangeOutput.Completed completed) {
+            ((ApplicationCall) completed.call()).complete(completed.reply());
+        } else if (output instanceof ExchangeOutput.CallFailed failed) {
+            ((ApplicationCall) failed.call()).fail(failed);
+        } else if (output instanceof ExchangeOutput.Divide divide) {
+            ((OneWayBatch.BatchCall) divide.run()).split(divide.payload());
+        } else if (output instanceof ExchangeOutput.DeliverBeside deliver) {
+            dispatcher.deliverNested(deliver.delivery(), deliver.first());
+        } else if (output instanceof ExchangeOutput.Refuse refuse) {
+            dispatcher.reject(refuse);
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    /** Completes a request. Its reply counts against the memory budget until the application has received it. */
+    void completeWithReply(ByteBuffer reply, LoopCall<ByteBuffer> request) {
+        if (reply.remaining() <= NodeMemory.MESSAGE_OVERHEAD_BYTES) {
+            request.complete(reply);
+            return;
+        }
+        MemoryBudget memory = parts.memory().received();
+        long size = NodeMemory.heapSize(reply.remaining());
+        memory.forceReserve(size);
+        request.complete(reply, () -> memory.release(size));
+    }
+
+    void recordResult(boolean request, @Nullable MessagingFailure failure, long nanos) {
+        statistics.onCompleted(request, failure, nanos);
+    }
+}

@@ -1,0 +1,95 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
+import java.util.Collection;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers events to listeners, in order, on its own executor. The queue is bounded. Events that do not fit are dropped and
+ * counted, so that a blocked listener causes no other harm than lost events.
+ */
+public final class EventDispatcher {
+
+    /** Events that may wait. */
+    public static final int CAPACITY = 4_096;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.EventDispatcher");
+
+    private final ExecutorService executor;
+    private final Collection<Consumer<? super NodeEvent>> listeners;
+    private final LongAdder dropped;
+    private volatile @Nullable Thread delivering;
+
+    /**
+     * A dispatcher.
+     *
+     * @param executor runs one task at a time and refuses more than {@link #CAPACITY}; shut down by {@link #close}
+     * @param listeners called for each event; they may change at any time, so iterating must be safe meanwhile
+     * @param dropped counts events that did not fit into the queue
+     */
+    public EventDispatcher(
+            ExecutorService executor, Collection<Consumer<? super NodeEvent>> listeners, LongAdder dropped) {
+        this.executor = executor;
+        this.listeners = listeners;
+        this.dropped = dropped;
+    }
+
+    /** Queues an event. Any thread, never blocks. */
+    public void publish(NodeEvent event) {
+        enqueue(listeners, event);
+    }
+
+    /** Queues another kind of notification for its own listeners, in order with events. Any thread, never blocks. */
+    public <T> void enqueue(Collection<Consumer<? super T>> to, T notification) {
+        try {
+            executor.execute(() -> deliver(to, notification));
+        } catch (RejectedExecutionException e) {
+            dropped.increment();
+        }
+    }
+
+    /** Delivers what is queued, for at most {@code millis}, then ends; ends at once if a listener calls it. */
+    public void close(long millis) {
+        executor.shutdown();
+        if (Thread.currentThread() == delivering) {
+            return;
+        }
+        try {
+            if (!executor.awaitTermination(millis, TimeUnit.MILLISECONDS)) {
+                int waiting = ExecutorShutdown.interrupt(executor).size();
+                log.atWarn().log("An event listener did not return in time; {} events were not delivered", waiting);
+            }
+        } catch (InterruptedException e) {
+            executor.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private <T> void deliver(Collection<Consumer<? super T>> to, T notification) {
+        delivering = Thread.currentThread();
+        try {
+            to.forEach(listener -> deliver(listener, notification));
+        } finally {
+            delivering = null;
+        }
+    }
+
+    private static <T> void deliver(Consumer<? super T> listener, T notification) {
+        try {
+            listener.accept(notification);
+        } catch (RuntimeException | Error e) {
+            log.atError()
+                    .setCause(e)
+                    .addKeyValue("eventText", notification)
+                    .log("A listener failed on {}", notification);
+        }
+    }
+}

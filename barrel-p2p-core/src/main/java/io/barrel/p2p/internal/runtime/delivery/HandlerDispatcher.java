@@ -1,0 +1,403 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.base.memory.FairQueue;
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.rpc.Delivery;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.MessagingFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.event.Level;
+
+/**
+ * Dispatches inbound messages to handlers, with a mailbox per conversation. The messages of one conversation run
+ * sequentially, unless the handler is unordered; conversations run concurrently. The messaging protocol bounds how
+ * many are queued.
+ */
+final class HandlerDispatcher {
+
+    /**
+     * After so many messages of a conversation, and the rest of a batch, the thread yields to a waiting conversation.
+     */
+    private static final int SLICE = 64;
+
+    /** It also yields after this time slice, in milliseconds, even within a batch. */
+    private static final long SLICE_MILLIS = 5;
+
+    private final HandlerRegistry handlers;
+    private final HandlerInvoker invoker;
+    private final Executor executor;
+    private final Executor nestedExecutor;
+    private final Consumer<ExchangeInput> post;
+    private final Loop loop;
+    private final Map<Object, Mailbox> open = new HashMap<>();
+    private final LongAdder handling = new LongAdder();
+    private final AtomicInteger nestedRunning = new AtomicInteger();
+    private final int threads;
+
+    /** How many open mailboxes have messages that other handlers wait for. Used by the loop only. */
+    private int awaitedMailboxes;
+
+    /**
+     * Mailboxes that wait for a thread. A conversation with a mailbox per message gets no larger share than another.
+     */
+    private final FairQueue<Mailbox> ready = new FairQueue<>(mailbox -> mailbox.conversation);
+
+    /**
+     * How many tasks the executor has beyond the mailboxes in {@link #ready}, because another thread has taken theirs.
+     */
+    private final AtomicInteger spareTasks = new AtomicInteger();
+
+    /** Whether a mailbox was given an extra thread and has not started. */
+    private volatile boolean extraThreadPending;
+
+    /**
+     * Creates an instance with no messages.
+     *
+     * @param post takes the results of messages, from any thread
+     */
+    HandlerDispatcher(MessagingParts parts, Consumer<ExchangeInput> post, Loop loop) {
+        this.handlers = parts.handlers();
+        this.invoker = new HandlerInvoker(handlers, post);
+        this.executor = parts.executor();
+        this.nestedExecutor = parts.nestedExecutor();
+        this.threads = parts.config().handlerThreads();
+        this.post = post;
+        this.loop = loop;
+    }
+
+    /** Messages whose handlers have not returned. Any thread. */
+    int handling() {
+        return handling.intValue();
+    }
+
+    /** Passes a message to its handler. On the loop. */
+    void deliver(Delivery delivery) {
+        MessageHandler handler = handlers.find(delivery.message().address());
+        if (handler == null || handler.isOrdered()) {
+            mailbox(delivery, true).add(delivery);
+            return;
+        }
+        for (Delivery part : delivery.messageCount() > 1 ? delivery.split() : List.of(delivery)) {
+            part.markUnordered();
+            mailbox(part, true).add(part);
+        }
+    }
+
+    /**
+     * Handles a nested request immediately, out of order. On the loop.
+     *
+     * @param first whether it was not delivered before
+     */
+    void deliverNested(Delivery delivery, boolean first) {
+        Mailbox mailbox = mailbox(delivery, first);
+        if (!runNested(() -> handle(delivery, mailbox))) {
+            reject(delivery, mailbox);
+        }
+    }
+
+    /** False if too many messages are already handled out of order, or the node stops. */
+    private boolean runNested(Runnable task) {
+        if (nestedRunning.incrementAndGet() <= MessagingParts.MAX_NESTED) {
+            try {
+                nestedExecutor.execute(() -> {
+                    try {
+                        task.run();
+                    } finally {
+                        nestedRunning.decrementAndGet();
+                    }
+                });
+                return true;
+            } catch (RejectedExecutionException e) {
+                // The node stops.
+            }
+        }
+        nestedRunning.decrementAndGet();
+        return false;
+    }
+
+    /**
+     * If all handler threads are blocked on replies, gives an extra thread to a conversation that other handlers wait
+     * for, because it may be the one that blocks them all. On the loop, after each input.
+     */
+    void preventStarvation() {
+        boolean possible = awaitedMailboxes > 0
+                && !ready.isEmpty()
+                && !extraThreadPending
+                && nestedRunning.get() < MessagingParts.MAX_NESTED;
+        if (!possible || !areAllThreadsWaiting()) {
+            return;
+        }
+        Mailbox next = ready.poll(mailbox -> mailbox.awaited);
+        if (next == null) {
+            return;
+        }
+        extraThreadPending = true;
+        // It keeps that thread: nothing would give it another one.
+        if (runNested(() -> run(next, Long.MAX_VALUE))) {
+            spareTasks.incrementAndGet();
+        } else {
+            extraThreadPending = false;
+            ready.add(next);
+        }
+    }
+
+    private boolean areAllThreadsWaiting() {
+        int waiting = 0;
+        for (Mailbox mailbox : open.values()) {
+            Delivery current = mailbox.current;
+            if (current != null) {
+                if (!current.isAwaitingReply()) {
+                    return false;
+                }
+                waiting++;
+            }
+        }
+        return waiting >= threads;
+    }
+
+    private void runNext() {
+        Mailbox next = next();
+        if (next != null) {
+            run(next, loop.now() + SLICE_MILLIS);
+        }
+    }
+
+    /** The mailbox that a task of the executor must process; null if another thread has taken it. */
+    private @Nullable Mailbox next() {
+        Mailbox next = ready.poll();
+        while (next == null && !trySpareTask()) {
+            // Another thread has taken a mailbox, and has not counted it yet.
+            Thread.onSpinWait();
+            next = ready.poll();
+        }
+        return next;
+    }
+
+    private boolean trySpareTask() {
+        return spareTasks.getAndUpdate(tasks -> Math.max(0, tasks - 1)) > 0;
+    }
+
+    /** Processes a mailbox, at least until that time. */
+    private void run(Mailbox mailbox, long deadline) {
+        try {
+            mailbox.run(deadline);
+        } finally {
+            extraThreadPending = false;
+        }
+    }
+
+    /** Rejects a message without invoking its handler. On the loop. */
+    void reject(ExchangeOutput.Refuse refused) {
+        ExchangeInput response =
+                new ExchangeInput.Failed(refused.delivery(), refused.failure(), refused.detail(), refused.error());
+        finish(refused.delivery(), mailbox(refused.delivery(), refused.first()), response);
+    }
+
+    private Mailbox mailbox(Delivery delivery, boolean first) {
+        Mailbox mailbox =
+                open.computeIfAbsent(delivery.orderingKey(), queue -> new Mailbox(delivery.conversationKey()));
+        if (first) {
+            handling.add(delivery.messageCount());
+            mailbox.unfinished++;
+        }
+        return mailbox;
+    }
+
+    private void reject(Delivery delivery, Mailbox mailbox) {
+        ExchangeInput response =
+                new ExchangeInput.Failed(delivery, MessagingFailure.REJECTED, "that node has too much to do, or stops");
+        finish(delivery, mailbox, response);
+    }
+
+    /** A message or a batch is finished. */
+    private void finish(Delivery delivery, Mailbox mailbox, @Nullable ExchangeInput response) {
+        handling.add(-delivery.remaining());
+        if (mailbox.current == delivery) {
+            mailbox.current = null;
+        }
+        boolean othersWait = delivery.end();
+        post.accept(new ExchangeInput.HandlerReturned(delivery, response));
+        if (othersWait) {
+            mailbox.start();
+        }
+    }
+
+    /** The exchange has noted that a message is finished. On the loop. */
+    void onFinished(Delivery delivery) {
+        Mailbox mailbox = open.get(delivery.orderingKey());
+        if (mailbox != null && --mailbox.unfinished == 0) {
+            open.remove(delivery.orderingKey());
+            awaitedMailboxes -= mailbox.awaited ? 1 : 0;
+        }
+    }
+
+    /** The messages of one conversation, or one that its handler takes out of order. */
+    private final class Mailbox {
+
+        private final Object conversation;
+        private final Queue<Delivery> waiting = new ConcurrentLinkedQueue<>();
+        private final AtomicInteger size = new AtomicInteger();
+
+        /** How many messages the exchange has not noted as finished. Used by the loop only. */
+        private int unfinished;
+
+        /** Whether other handlers wait for one of the messages, or did. Used by the loop only. */
+        private boolean awaited;
+
+        /** The message that is handled in order now. */
+        private volatile @Nullable Delivery current;
+
+        /** End of its time slice, if others wait for a thread. Used by that thread only. */
+        private long sliceEnds;
+
+        Mailbox(Object conversation) {
+            this.conversation = conversation;
+        }
+
+        void add(Delivery delivery) {
+            if (!awaited && delivery.depth() > 0) {
+                awaited = true;
+                awaitedMailboxes++;
+            }
+            waiting.add(delivery);
+            if (size.getAndIncrement() > 0) {
+                return;
+            }
+            if (delivery.message().wantsReply() && unfinished == 1) {
+                start();
+            } else {
+                // More may come, or nobody waits: one wake-up then serves all that the loop reads in this iteration.
+                loop.execute(this::startDeferred);
+            }
+        }
+
+        private void startDeferred() {
+            start();
+            preventStarvation();
+        }
+
+        private void start() {
+            ready.add(this);
+            if (trySpareTask()) {
+                return;
+            }
+            try {
+                executor.execute(HandlerDispatcher.this::runNext);
+            } catch (RejectedExecutionException e) {
+                // Too many conversations wait for a thread. No message of this one has begun.
+                Mailbox refused = ready.remove(this) ? this : next();
+                if (refused != null) {
+                    refused.rejectAll();
+                }
+            }
+        }
+
+        private void rejectAll() {
+            int refused = size.get();
+            for (int i = 0; i < refused; i++) {
+                Delivery delivery = waiting.remove();
+                if (delivery.abandon()) {
+                    reject(delivery, this);
+                }
+            }
+            if (size.addAndGet(-refused) > 0) {
+                start();
+            }
+        }
+
+        private boolean isSliceOver() {
+            return !ready.isEmpty() && loop.now() >= sliceEnds;
+        }
+
+        private void run(long deadline) {
+            sliceEnds = deadline;
+            int handled = 0;
+            do {
+                Delivery delivery = waiting.element();
+                Delivery.BeginResult beginning = delivery.begin();
+                if (beginning == Delivery.BeginResult.NOT_YET) {
+                    return;
+                }
+                if (beginning == Delivery.BeginResult.NOW) {
+                    current = delivery;
+                    extraThreadPending = false;
+                    if (!handle(delivery, this)) {
+                        return;
+                    }
+                }
+                waiting.remove();
+                handled += delivery.messageCount();
+                if (size.decrementAndGet() == 0) {
+                    return;
+                }
+            } while ((handled < SLICE || ready.isEmpty()) && !isSliceOver());
+            start();
+        }
+    }
+
+    /**
+     * False if the rest of a batch is handled later: in its next time slice, or after out-of-order messages have
+     * finished.
+     */
+    private boolean handle(Delivery delivery, Mailbox mailbox) {
+        ExchangeInput response = null;
+        boolean finished = true;
+        try {
+            if (delivery.messageCount() > 1) {
+                finished = handleEach(delivery, mailbox);
+            } else if (!delivery.isCancelled()) {
+                response = invoker.invoke(delivery, delivery.message());
+            }
+        } finally {
+            if (finished) {
+                finish(delivery, mailbox, response);
+            }
+        }
+        return finished;
+    }
+
+    private boolean handleEach(Delivery batch, Mailbox mailbox) {
+        for (boolean over = false; batch.remaining() > 0 && !batch.isCancelled(); over = mailbox.isSliceOver()) {
+            // Before another thread may go on with it.
+            mailbox.current = null;
+            if (over) {
+                batch.pause();
+                mailbox.start();
+                return false;
+            }
+            if (!batch.canContinue()) {
+                return false;
+            }
+            mailbox.current = batch;
+            callNext(batch);
+            handling.decrement();
+        }
+        return true;
+    }
+
+    /** A message for which there is no memory is lost, as if its handler had failed. */
+    private void callNext(Delivery batch) {
+        try {
+            Message next = batch.next();
+            if (next != null) {
+                invoker.invoke(batch, next);
+            }
+        } catch (OutOfMemoryError e) {
+            HandlerInvoker.failed(batch, e, Level.WARN);
+        }
+    }
+}

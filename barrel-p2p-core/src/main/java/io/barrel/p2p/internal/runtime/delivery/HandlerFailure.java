@@ -1,0 +1,70 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.base.text.Redaction;
+import io.barrel.p2p.internal.client.ErrorPayloadException;
+import io.barrel.p2p.messaging.CodedException;
+import io.barrel.p2p.messaging.RemoteErrorException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletionException;
+
+/**
+ * The failure of a handler.
+ *
+ * @param thrown the exception, for the log
+ * @param text the reason, as text for the caller
+ * @param error the code that callers get as {@link RemoteErrorException#error}
+ * @param payload further details for the caller
+ */
+record HandlerFailure(Throwable thrown, String text, String error, ByteBuffer payload) {
+
+    private static final int MAX_CAUSES = 10;
+
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0).asReadOnlyBuffer();
+
+    static HandlerFailure of(Throwable thrown) {
+        Throwable failure = unwrap(thrown);
+        if (failure instanceof ErrorPayloadException detailed && detailed.getCause() != null) {
+            boolean fits = detailed.payload().remaining() <= ErrorPayloadException.MAX_PAYLOAD;
+            return of(detailed.getCause(), fits ? detailed.payload().asReadOnlyBuffer() : EMPTY);
+        }
+        return of(failure, EMPTY);
+    }
+
+    private static Throwable unwrap(Throwable thrown) {
+        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+    }
+
+    private static HandlerFailure of(Throwable failure, ByteBuffer payload) {
+        if (isRequestCycle(failure)) {
+            // Each handler would add the message of the next one, and the reason would be cut off at the end.
+            return new HandlerFailure(
+                    failure,
+                    "handlers ask each other in a circle, and each waits for the next",
+                    RemoteErrorException.ENDLESS,
+                    payload);
+        }
+        String type = Redaction.className(failure);
+        try {
+            return new HandlerFailure(
+                    failure,
+                    failure.toString(),
+                    failure instanceof CodedException coded ? coded.errorCode() : type,
+                    payload);
+        } catch (RuntimeException | LinkageError e) {
+            // The methods of the exception are code of the application, which may fail, and the caller still waits for
+            // an answer.
+            return new HandlerFailure(new IllegalStateException(type + " cannot say what it is", e), type, type, EMPTY);
+        }
+    }
+
+    private static boolean isRequestCycle(Throwable failure) {
+        Throwable cause = failure;
+        for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
+            if (cause instanceof RemoteErrorException remote && remote.error().equals(RemoteErrorException.ENDLESS)) {
+                return true;
+            }
+            cause = cause.getCause();
+        }
+        return false;
+    }
+}

@@ -1,0 +1,130 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.protocol.rpc.Delivery;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.runtime.loop.HandlerContext;
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.messaging.MessagingFailure;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Invokes message handlers, and converts their results and exceptions into responses. Any thread. */
+final class HandlerInvoker {
+
+    // The documented name of the logger.
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.delivery.Inboxes");
+
+    private final HandlerRegistry handlers;
+    private final Consumer<ExchangeInput> post;
+
+    /**
+     * Calls these handlers.
+     *
+     * @param post receives responses that complete after the handler has returned, from any thread
+     */
+    HandlerInvoker(HandlerRegistry handlers, Consumer<ExchangeInput> post) {
+        this.handlers = handlers;
+        this.post = post;
+    }
+
+    /**
+     * Passes a message to its handler.
+     *
+     * @param message that of the delivery, or the next one if that is a batch
+     * @return the response if it is ready when the handler returns; null if not, or if none is wanted
+     */
+    @Nullable
+    ExchangeInput invoke(Delivery delivery, Message message) {
+        MessageHandler handler = handlers.find(message);
+        if (handler == null) {
+            return new ExchangeInput.Failed(
+                    delivery, MessagingFailure.NO_HANDLER, "that node has no handler for this address any more");
+        }
+        Delivery before = HandlerContext.current();
+        HandlerContext.set(delivery);
+        try {
+            CompletionStage<ByteBuffer> result = handler.onMessage(message);
+            if (!message.wantsReply()) {
+                return null;
+            }
+            Reply reply = new Reply(delivery);
+            result.whenComplete(reply);
+            return reply.responseIfReady();
+        } catch (Throwable e) {
+            // Any failure is caught, because the messages after this one must not wait forever.
+            return failed(delivery, e, Level.WARN);
+        } finally {
+            // In a simulation, time passes while a handler runs.
+            HandlerContext.set(before);
+        }
+    }
+
+    /** Receives the result of the handler's stage. */
+    private final class Reply implements BiConsumer<@Nullable ByteBuffer, @Nullable Throwable> {
+
+        private final Delivery delivery;
+        private @Nullable ExchangeInput response;
+        private boolean returned;
+
+        Reply(Delivery delivery) {
+            this.delivery = delivery;
+        }
+
+        @Override
+        public void accept(@Nullable ByteBuffer payload, @Nullable Throwable failure) {
+            ExchangeInput created = toResponse(delivery, payload, failure);
+            synchronized (this) {
+                if (!returned) {
+                    response = created;
+                    return;
+                }
+            }
+            post.accept(created);
+        }
+
+        /** The response; null if it completes later and is posted then. */
+        synchronized @Nullable ExchangeInput responseIfReady() {
+            returned = true;
+            return response;
+        }
+    }
+
+    private static ExchangeInput toResponse(
+            Delivery delivery, @Nullable ByteBuffer payload, @Nullable Throwable failure) {
+        if (failure != null) {
+            return failed(delivery, failure, Level.DEBUG);
+        }
+        if (payload == null || payload.remaining() > Messaging.MAX_PAYLOAD) {
+            String reply = payload == null ? "null" : payload.remaining() + " bytes";
+            return new ExchangeInput.Failed(
+                    delivery, MessagingFailure.REMOTE_ERROR, "its handler replied with " + reply);
+        }
+        return new ExchangeInput.Replied(delivery, payload.asReadOnlyBuffer());
+    }
+
+    /** Logs that a message could not be handled, and creates the response for the caller. */
+    static ExchangeInput failed(Delivery delivery, Throwable thrown, Level level) {
+        Message message = delivery.message();
+        HandlerFailure failure = HandlerFailure.of(thrown);
+        log.atLevel(level)
+                .setCause(failure.thrown())
+                .addKeyValue("address", message.address())
+                .addKeyValue("peer", message.from())
+                .log("The handler of {} failed", message.address());
+        return new ExchangeInput.Failed(
+                delivery,
+                MessagingFailure.REMOTE_ERROR,
+                "its handler failed: " + failure.text(),
+                failure.error(),
+                failure.payload());
+    }
+}

@@ -1,0 +1,28 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.messaging.MessagingConfig;
+import java.util.concurrent.ExecutorService;
+
+/**
+ * The dependencies of messaging.
+ *
+ * @param config its parameters
+ * @param memory for messages and broadcasts
+ * @param handlers the handlers of the application
+ * @param executor runs handlers
+ * @param nestedExecutor runs the handlers of nested requests while the regular handler threads are blocked
+ * @param completions completes futures, and runs the stages that depend on them
+ */
+public record MessagingParts(
+        MessagingConfig config,
+        NodeMemory memory,
+        HandlerRegistry handlers,
+        ExecutorService executor,
+        ExecutorService nestedExecutor,
+        ExecutorService completions) {
+
+    /** Maximum number of nested requests that are handled on extra threads at the same time. */
+    public static final int MAX_NESTED = 256;
+}

@@ -1,0 +1,236 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.base.framing.PooledBuffer;
+import io.barrel.p2p.internal.protocol.rpc.Batch;
+import io.barrel.p2p.internal.protocol.rpc.BatchWriter;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
+import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.loop.LoopTask;
+import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A batch of small one-way messages to one address. Threads append to it until the loop seals and sends it. */
+final class OneWayBatch extends LoopTask {
+
+    /** Sentinel in place of the last message once the batch is sealed. */
+    private static final OneWayMessage SEALED = new OneWayMessage(null, 0, 0);
+
+    private static final ByteBuffer EMPTY = ByteBuffer.allocate(0);
+
+    private final ApplicationMessages messages;
+    private final LoopCallQueue requests;
+    private final InFlightLimit limit;
+    private final NodeId to;
+    private final String address;
+    private final long timeoutMillis;
+    private final AtomicReference<OneWayMessage> last;
+    private final long startNanos = System.nanoTime();
+
+    /** Holds the payloads until the batch is sealed. */
+    private volatile @Nullable BatchWriter writer;
+
+    /**
+     * The capacity requested before the batch was sealed, in bytes; 0 if it has one message. Guarded by this, which the
+     * loop never locks.
+     */
+    private int requestedBytes;
+
+    /** The first message, from sealing until the futures are completed. */
+    private @Nullable OneWayMessage first;
+
+    private int count;
+    private int bytes;
+
+    /** From when it is sent until it has ended. */
+    private @Nullable BatchCall call;
+
+    /** A batch with its first message. */
+    OneWayBatch(
+            ApplicationMessages messages,
+            LoopCallQueue requests,
+            InFlightLimit limit,
+            NodeId to,
+            String address,
+            long timeoutMillis,
+            OneWayMessage first,
+            BatchWriter writer) {
+        super(requests);
+        this.messages = messages;
+        this.requests = requests;
+        this.limit = limit;
+        this.to = to;
+        this.address = address;
+        this.timeoutMillis = timeoutMillis;
+        this.writer = writer;
+        this.last = new AtomicReference<>(first);
+    }
+
+    boolean isFor(NodeId node, String otherAddress, long millis) {
+        return address.equals(otherAddress) && to.equals(node) && timeoutMillis == millis;
+    }
+
+    /**
+     * Adds a copy of a message. Any thread.
+     *
+     * @param size its charge against the limits, in bytes
+     * @return null if the batch is full or sealed
+     */
+    synchronized @Nullable OneWayMessage add(ByteBuffer payload, int size) {
+        BatchWriter open = writer;
+        OneWayMessage before = Objects.requireNonNull(last.get());
+        if (open == null || before == SEALED) {
+            return null;
+        }
+        int length = payload.remaining();
+        requestedBytes = before.bytes + length + before.count * Short.BYTES;
+        if (!open.write(before.count, before.bytes, payload, length)) {
+            return null;
+        }
+        OneWayMessage cast = new OneWayMessage(before, length, size);
+        return last.compareAndSet(before, cast) ? cast : null;
+    }
+
+    /**
+     * How many bytes are likely to follow the first message of the next batch: none if this one had only one. Any
+     * thread.
+     */
+    synchronized int expectedBytes() {
+        return 2 * requestedBytes;
+    }
+
+    /** Sends the batch on the loop. An {@link Error} is rethrown, so that the loop sees it. */
+    @Override
+    public void run() {
+        try {
+            seal();
+            BatchWriter written = Objects.requireNonNull(writer);
+            call = new BatchCall(written.close(count, bytes), written.pooled());
+            writer = null;
+            messages.submit(call);
+        } catch (Error e) {
+            fail(e);
+            throw e;
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    /** No other message can be added from now on. */
+    private void seal() {
+        OneWayMessage latest = last.getAndSet(SEALED);
+        if (latest != SEALED) {
+            count = latest.count;
+            bytes = latest.bytes;
+            first = latest.reverse();
+        }
+    }
+
+    @Override
+    protected void stop() {
+        seal();
+        BatchCall stopped = call == null ? new BatchCall(EMPTY, null) : call;
+        stopped.fail(MessagingFailure.STOPPED, "this node does not run");
+    }
+
+    private void fail(Throwable failure) {
+        // One shared instance, to avoid an allocation per message.
+        CompletionException wrapped = new CompletionException(failure);
+        completeAll(cast -> cast.completeExceptionally(wrapped));
+    }
+
+    /** Completes the futures: on the waiting thread if there is only one message, else in chunks off the loop. */
+    private void completeAll(Consumer<OneWayMessage> completion) {
+        if (isDone()) {
+            return;
+        }
+        BatchWriter unsent = writer;
+        writer = null;
+        if (unsent != null) {
+            unsent.release();
+        }
+        boolean alone = count == 1;
+        for (OneWayMessage from = first; from != null; from = first) {
+            OneWayMessage begin = from;
+            int chunkSize = Math.min(count, CompletionBatcher.BATCH);
+            OneWayMessage next = from;
+            for (int i = 0; i < chunkSize && next != null; i++) {
+                next = next.next();
+            }
+            Runnable completions = () -> completeAll(begin, chunkSize, completion);
+            if (!alone || !from.tryHandOff(completions)) {
+                complete(completions, chunkSize);
+            }
+            // Only now, so that those left are found if there was no memory for this.
+            first = next;
+            count -= chunkSize;
+        }
+        call = null;
+        markDone();
+    }
+
+    private void completeAll(OneWayMessage from, int chunkSize, Consumer<OneWayMessage> completion) {
+        int size = 0;
+        OneWayMessage counted = from;
+        for (int i = 0; i < chunkSize && counted != null; i++) {
+            size += counted.size;
+            counted = counted.next();
+        }
+        // First, so that their senders may send the next ones at once.
+        limit.release(chunkSize, size);
+        OneWayMessage cast = from;
+        for (int i = 0; i < chunkSize && cast != null; i++) {
+            OneWayMessage next = cast.unlink();
+            completion.accept(cast);
+            cast = next;
+        }
+    }
+
+    /** The batch as one call of the messaging protocol. */
+    final class BatchCall extends ApplicationCall {
+
+        BatchCall(ByteBuffer payload, @Nullable PooledBuffer pooled) {
+            super(to, address, payload, pooled, count, timeoutMillis);
+        }
+
+        @Override
+        void complete(ByteBuffer reply) {
+            long nanos = System.nanoTime() - startNanos;
+            completeAll(cast -> {
+                messages.recordResult(false, null, nanos);
+                cast.complete(null);
+            });
+        }
+
+        @Override
+        void fail(ExchangeOutput.CallFailed failed) {
+            long nanos = System.nanoTime() - startNanos;
+            CompletionException wrapped = new CompletionException(exception(failed));
+            completeAll(cast -> {
+                messages.recordResult(false, failed.failure(), nanos);
+                cast.completeExceptionally(wrapped);
+            });
+        }
+
+        /** Splits the batch into single messages. On the loop. */
+        void split(ByteBuffer run) {
+            for (OneWayMessage cast = first; cast != null; cast = first) {
+                ByteBuffer payload = Objects.requireNonNull(Batch.next(run));
+                // If there is no memory for it, it fails with this batch, and so do those after it.
+                LoopCall<ByteBuffer> alone = messages.request(to, address, payload, timeoutMillis, cast);
+                first = cast.unlink();
+                count--;
+                requests.begin(alone);
+            }
+            markDone();
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import io.barrel.p2p.internal.base.memory.MemoryBudget;
+import io.barrel.p2p.internal.protocol.stream.StreamAbort;
+import io.barrel.p2p.internal.protocol.stream.StreamChannel;
+import io.barrel.p2p.internal.protocol.stream.StreamChunk;
+import io.barrel.p2p.internal.protocol.stream.StreamParameters;
+import io.barrel.p2p.internal.protocol.stream.StreamState;
+import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.stream.StreamException;
+import io.barrel.p2p.stream.StreamFailure;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** An open stream, and the calls of the application that wait for it. On the loop, except for the methods of {@link StreamChannel}. */
+final class OpenStream implements StreamChannel {
+
+    /** How many calls may wait. */
+    private static final int MAX_CALLS = 1_024;
+
+    /** How many bytes the application may write without waiting. */
+    private static final int MAX_BYTES = 4 << 20;
+
+    /**
+     * The backlog of an application that writes at full speed. Always available: the stream reserved it when it was
+     * opened.
+     */
+    private static final int RESERVED_BYTES = 2 * StreamState.INITIAL_WINDOW;
+
+    private static final String CALLS = "calls of a stream";
+
+    private final StreamParameters terms;
+    private final Instant since;
+    private final StreamState state;
+    private final PeerStreams peerStreams;
+    private final LoopCallQueue requests;
+    private final MemoryBudget reserved = InFlightLimit.bytes(CALLS, MAX_BYTES);
+    private final InFlightLimit limit = new InFlightLimit(CALLS, MAX_CALLS, reserved);
+
+    /** For calls beyond {@link #RESERVED_BYTES}. */
+    private final InFlightLimit overflowLimit;
+
+    private final Deque<LoopCall<Void>> writing = new ArrayDeque<>();
+    private final Deque<LoopCall<List<ByteBuffer>>> reading = new ArrayDeque<>();
+    private final Deque<LoopCall<Void>> finishing = new ArrayDeque<>();
+
+    /** Whether {@link #completeReads} will run soon. */
+    private boolean readScheduled;
+
+    /** Whether it is queued for sending on its lane. */
+    boolean queued;
+
+    /** When it was complete at both ends. */
+    long completedAt;
+
+    /**
+     * A stream that has begun.
+     *
+     * @param written for what the application writes to all streams without waiting
+     * @param memory for what this node sends, which includes that
+     */
+    OpenStream(
+            StreamParameters terms,
+            Instant since,
+            StreamState state,
+            PeerStreams peerStreams,
+            LoopCallQueue requests,
+            MemoryBudget written,
+            MemoryBudget memory) {
+        this.terms = terms;
+        this.since = since;
+        this.state = state;
+        this.peerStreams = peerStreams;
+        this.requests = requests;
+        this.overflowLimit =
+                new InFlightLimit(CALLS, MAX_CALLS, InFlightLimit.bytes(CALLS, MAX_BYTES), written, memory);
+    }
+
+    StreamState state() {
+        return state;
+    }
+
+    StreamParameters terms() {
+        return terms;
+    }
+
+    Instant since() {
+        return since;
+    }
+
+    @Override
+    public void onAccepted(int window) {
+        change(() -> state.onAccepted(window));
+    }
+
+    @Override
+    public CompletableFuture<Void> write(ByteBuffer content) {
+        List<StreamChunk> chunks = state.chunks(content);
+        return call(content.remaining(), writing, () -> state.write(chunks, peerStreams.now()));
+    }
+
+    @Override
+    public CompletableFuture<List<ByteBuffer>> read() {
+        return call(0, reading, () -> {});
+    }
+
+    @Override
+    public void release(ByteBuffer buffer) {
+        state.releaseBuffer(buffer);
+    }
+
+    @Override
+    public CompletableFuture<Void> finish() {
+        return call(0, finishing, state::finish);
+    }
+
+    private <T> CompletableFuture<T> call(int size, Deque<LoopCall<T>> waiting, Runnable begin) {
+        return requests.submit(
+                reserved.used() + size <= RESERVED_BYTES ? limit : overflowLimit,
+                size,
+                new StreamCall<>(size, waiting, begin));
+    }
+
+    /** A call of the application, which waits among those of its kind. */
+    private final class StreamCall<T> implements LoopCall.Task<T> {
+
+        private final int size;
+        private final Deque<LoopCall<T>> waiting;
+        private final Runnable begin;
+
+        StreamCall(int size, Deque<LoopCall<T>> waiting, Runnable begin) {
+            this.size = size;
+            this.waiting = waiting;
+            this.begin = begin;
+        }
+
+        @Override
+        public void begin(LoopCall<T> request) {
+            begin.run();
+            waiting.add(request);
+            peerStreams.onChanged(OpenStream.this);
+        }
+
+        /** What was written stays in the stream, and takes memory. */
+        @Override
+        public boolean isCancellable() {
+            return size == 0;
+        }
+
+        @Override
+        public void onCancelled() {
+            waiting.removeIf(LoopCall::isDone);
+        }
+
+        @Override
+        public Exception rejectedException(String full) {
+            // What is missing now must not go unnoticed.
+            fail(StreamFailure.OVERLOADED);
+            return failure(new StreamAbort(StreamFailure.OVERLOADED, 0, false));
+        }
+
+        @Override
+        public Exception stoppedException() {
+            return failure(new StreamAbort(StreamFailure.STOPPED, 0, false));
+        }
+    }
+
+    private StreamException failure(StreamAbort end) {
+        return end.exception(terms.key().peer(), terms.tag(), state.confirmed());
+    }
+
+    @Override
+    public void reset(int code) {
+        change(() -> state.fail(StreamFailure.RESET, code));
+    }
+
+    @Override
+    public void close() {
+        change(state::close);
+    }
+
+    private void fail(StreamFailure failure) {
+        change(() -> state.fail(failure, 0));
+    }
+
+    private void change(Runnable change) {
+        requests.post(() -> {
+            change.run();
+            peerStreams.onChanged(this);
+        });
+    }
+
+    /** Completes the calls whose condition is met. */
+    void completeCalls() {
+        StreamAbort end = state.end();
+        if (end != null) {
+            failAll(writing, end);
+            failAll(reading, end);
+            failAll(finishing, end);
+            return;
+        }
+        while (!writing.isEmpty() && state.isWritable()) {
+            writing.remove().complete(null);
+        }
+        if (!reading.isEmpty() && state.isReadable() && !readScheduled) {
+            readScheduled = true;
+            requests.post(this::completeReads);
+        }
+        while (!finishing.isEmpty() && state.isRead()) {
+            finishing.remove().complete(null);
+        }
+    }
+
+    /** Completes pending reads. In a separate task, so that frames that arrive together wake the application once. */
+    private void completeReads() {
+        readScheduled = false;
+        while (state.end() == null && !reading.isEmpty() && state.isReadable()) {
+            LoopCall<List<ByteBuffer>> reader = reading.remove();
+            if (!reader.isDone()) {
+                reader.complete(state.read(peerStreams.now()));
+            }
+        }
+        peerStreams.onChanged(this);
+    }
+
+    private <T> void failAll(Deque<LoopCall<T>> calls, StreamAbort end) {
+        while (!calls.isEmpty()) {
+            calls.remove().fail(failure(end));
+        }
+    }
+
+    @Override
+    public long written() {
+        return state.written();
+    }
+
+    @Override
+    public long confirmed() {
+        return state.confirmed();
+    }
+
+    @Override
+    public long arrived() {
+        return state.arrived();
+    }
+}

@@ -1,0 +1,95 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.internal.base.clock.HumanDuration;
+import io.barrel.p2p.internal.io.disk.TimestampReservation;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.wire.MalformedInputException;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes the incarnation of this node while it runs: on disk, and for new handshakes. On the loop. */
+final class LocalIncarnation {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.OwnLife");
+
+    private final NodeContext context;
+    private final Executor disk;
+    private final Runnable onResigned;
+    private final TimestampReservation timestamps;
+    private volatile Instant startedAt;
+
+    /** A change of the data directory. */
+    private interface Change {
+        void run() throws IOException;
+    }
+
+    /**
+     * The incarnation with which the node starts.
+     *
+     * @param onResigned run on the thread of the disk when the succession of the identity was signed again
+     */
+    LocalIncarnation(NodeContext context, Runnable onResigned) {
+        this.context = context;
+        this.disk = context.threads.disk;
+        this.onResigned = onResigned;
+        this.startedAt = context.runtime.clock().instant();
+        this.timestamps = new TimestampReservation(
+                context.data, disk, context.settings.replica().maxClockSkew().toMillis());
+    }
+
+    /** When the node started, by the present clock. Any thread. */
+    Instant startedAt() {
+        return startedAt;
+    }
+
+    /** The latest timestamp that this incarnation has used. */
+    void onTimestamp(long timestamp) {
+        timestamps.onTimestamp(timestamp);
+    }
+
+    /** Others knew this node by a later incarnation: it uses a greater one from now on, also after a restart. */
+    void adopt(long incarnation) {
+        context.incarnation.set(incarnation);
+        disk.execute(() -> write(incarnation, () -> context.data.adoptIncarnation(incarnation - 1)));
+    }
+
+    /**
+     * The clock was ahead and has been corrected: gives the node a new incarnation if needed, and redates what was
+     * signed and pinned meanwhile.
+     */
+    void onClockCorrected(NodeOutput.SetBack setBack) {
+        long incarnation = setBack.incarnation();
+        context.incarnation.set(incarnation);
+        timestamps.reset(incarnation);
+        if (startedAt.isAfter(context.runtime.clock().instant())) {
+            startedAt = startedAt.minusMillis(setBack.aheadMillis());
+        }
+        log.atDebug()
+                .addKeyValue("node", context.self().node())
+                .addKeyValue("incarnation", incarnation)
+                .log("The clock was {} ahead and is right now", HumanDuration.of(setBack.aheadMillis()));
+        disk.execute(() -> {
+            context.trust.correctDates();
+            if (context.keys.resignSuccession()) {
+                onResigned.run();
+            }
+            write(incarnation, () -> context.data.resetIncarnation(incarnation));
+        });
+    }
+
+    private void write(long incarnation, Change change) {
+        try {
+            change.run();
+        } catch (IOException | MalformedInputException e) {
+            log.atError()
+                    .setCause(e)
+                    .addKeyValue("node", context.self().node())
+                    .log(
+                            "Incarnation {} could not be written; peers may take the next start for an earlier one",
+                            incarnation);
+        }
+    }
+}

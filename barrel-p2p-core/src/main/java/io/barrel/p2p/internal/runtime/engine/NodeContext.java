@@ -1,0 +1,238 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.io.address.LocalAddresses;
+import io.barrel.p2p.internal.io.address.SelfAddress;
+import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
+import io.barrel.p2p.internal.io.disk.DataDirectory;
+import io.barrel.p2p.internal.io.disk.NettyDirectory;
+import io.barrel.p2p.internal.io.disk.SecureFiles;
+import io.barrel.p2p.internal.io.keys.FileTrustStore;
+import io.barrel.p2p.internal.io.keys.NodeKeys;
+import io.barrel.p2p.internal.io.link.IdleDetector;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.link.Transport;
+import io.barrel.p2p.internal.io.link.TransportConfig;
+import io.barrel.p2p.internal.io.storage.EntryStore;
+import io.barrel.p2p.internal.node.NodeSettings;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
+import io.barrel.p2p.internal.protocol.rpc.Exchange;
+import io.barrel.p2p.internal.runtime.access.RevocationFile;
+import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
+import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.storage.OpenedStore;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
+import io.barrel.p2p.security.PublicKey;
+import io.barrel.p2p.transport.DatagramRelay;
+import io.barrel.p2p.transport.PathConfig;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the components of a node work with, from one start to the next stop: its files, keys, socket and threads. The {@link
+ * NodeEngine} closes them.
+ */
+public final class NodeContext {
+
+    final SharedState shared;
+    final BarrelP2pConfig config;
+    final NodeRuntime runtime;
+    final Capability capabilities;
+    final DiscoveryChain discovery;
+    final DataDirectory data;
+    final NodeKeys keys;
+    final OpenedStore store;
+
+    /** Increased if other nodes knew this one by a later incarnation. */
+    final AtomicLong incarnation;
+
+    final BoundTransport bound;
+    final Transport transport;
+    final Loop loop;
+    final SelfAddress address;
+    final FileTrustStore trust;
+    final RevocationRegistry revocations;
+    final RevocationFile revocationFile;
+    final HandshakeFactory handshakes;
+    final NodeSettings settings;
+    final NodeExecutors threads;
+    final EventDispatcher events;
+    final CompletionBatcher completions;
+    final LoopCallQueue requests;
+
+    /**
+     * Opens everything in the order of its dependencies. If a step fails, nothing stays open.
+     *
+     * @param failed called on any thread when an unexpected error has cut the node's own work short
+     */
+    public NodeContext(
+            SharedState shared, Capability capabilities, DiscoveryChain discovery, Consumer<Throwable> failed) {
+        this.shared = shared;
+        this.config = shared.config;
+        this.runtime = shared.runtime;
+        this.capabilities = capabilities;
+        this.discovery = discovery;
+        SecureRandom random = runtime.secureRandom();
+        this.data = DataDirectory.open(config.dataDir());
+        EntryStore entries = runtime.store(config.dataDir());
+        Transport opened = null;
+        try {
+            NettyDirectory.choose(config.dataDir());
+            this.keys = NodeKeys.open(keyDir(), certDir(), config.tls().source(), this::name, runtime.clock(), random);
+            data.keepOutOfGit(List.of(keyDir(), certDir()));
+            NodeId node = keys.node();
+            this.store = OpenedStore.open(entries, shared.storeStatus);
+            this.incarnation = new AtomicLong(data.nextIncarnation(
+                    node,
+                    new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew())));
+
+            this.bound = runtime.bind(transportConfig(failed));
+            this.transport = bound.transport();
+            opened = transport;
+            this.loop = transport.loop();
+            this.address = advertised(node);
+
+            this.trust = FileTrustStore.open(
+                    keyDir().resolve("trusted"), config.auth().maxPins(), runtime.clock());
+            this.revocations = new RevocationRegistry(
+                    node, config.clusterName(), revokers(keys.identity().publicKey()));
+            this.revocationFile = new RevocationFile(new SecureFiles(), keyDir());
+            revocationFile.load(revocations);
+            this.handshakes = new HandshakeFactory(
+                    config.auth(), node, keys::identity, this::session, trust, revocations, random);
+
+            this.settings = settings();
+            this.threads = new NodeExecutors(runtime, config.threads(), settings, loop, failed);
+            this.events = new EventDispatcher(threads.events, shared.listeners, shared.statistics.eventsDropped());
+            this.completions = new CompletionBatcher(threads.replies, loop);
+            this.requests = new LoopCallQueue(loop, completions);
+        } catch (RuntimeException | Error e) {
+            release(entries, opened);
+            throw e;
+        }
+    }
+
+    /** The thread pools of this run. */
+    public NodeExecutors threads() {
+        return threads;
+    }
+
+    /** Releases store, port and data directory, because the engine could not start. */
+    public void abort() {
+        release(store.store(), transport);
+    }
+
+    private void release(EntryStore entries, @Nullable Transport opened) {
+        entries.close();
+        if (opened != null) {
+            opened.close();
+        }
+        data.close();
+    }
+
+    /** The name and the current advertised address. */
+    Peer self() {
+        return address.self();
+    }
+
+    private TransportConfig transportConfig(Consumer<Throwable> failed) {
+        return new TransportConfig(
+                config.bindAddress(),
+                config.listenPort(),
+                keys.certificate().privateKey(),
+                keys.certificate().x509(),
+                config.link(),
+                config.auth().handshakeTimeout(),
+                config.maxPendingHandshakes(),
+                config.retryAbove(),
+                shared.options(PathConfig.class).orElse(PathConfig.DEFAULT),
+                shared.options(DatagramRelay.class).orElse(null),
+                failed);
+    }
+
+    /** Includes this node, so that revocations it issued stay in force even if it lost its data and gets them back from others. */
+    private List<String> revokers(PublicKey own) {
+        List<String> revokers = new ArrayList<>(config.auth().revokers());
+        revokers.add(own.fingerprint());
+        return revokers;
+    }
+
+    private Session session() {
+        return new Session(
+                Session.PROTOCOL_VERSION,
+                Session.PROTOCOL_VERSION,
+                List.of(ClaimReplica.CAPABILITY, Link.MIGRATION, Exchange.CAPABILITY),
+                address.self().address(),
+                incarnation.get(),
+                0,
+                config.ringSize(),
+                config.clusterName(),
+                config.metadata(),
+                null,
+                address.wantsDialBack());
+    }
+
+    private NodeSettings settings() {
+        long idle = config.link().idleTimeout().toMillis();
+        return new NodeSettings(
+                self(),
+                incarnation.get(),
+                config.metadata(),
+                config.membership(),
+                config.gossip().withinBytes(shared.memory.gossipCacheBytes()),
+                config.replica(),
+                config.roster(),
+                config.messaging(),
+                config.relay(),
+                true,
+                List.of(),
+                idle / IdleDetector.TICKS_PER_TIMEOUT,
+                idle,
+                Math.min(
+                        config.auth().timestampWindow().toMillis(),
+                        config.replica().maxClockSkew().toMillis()),
+                config.parts(),
+                Version.current());
+    }
+
+    private NodeId name(PublicKey identity) {
+        return data.nodeName(
+                Optional.ofNullable(config.nodeName()),
+                () -> NodeNameGenerator.of(
+                        config.namePrefix(), identity.fingerprint(), LocalAddresses.hostname(System.getenv())));
+    }
+
+    private Path keyDir() {
+        Path configured = config.keyDir();
+        return configured == null ? config.dataDir().resolve("keys") : configured;
+    }
+
+    private Path certDir() {
+        Path configured = config.certDir();
+        return configured == null ? config.dataDir().resolve("quic") : configured;
+    }
+
+    private SelfAddress advertised(NodeId node) {
+        String host = LocalAddresses.ofThisHost().advertiseHost(config.advertiseHost(), config.bindAddress());
+        int port = config.advertisePort();
+        PeerAddress address =
+                new PeerAddress(host, port == 0 ? transport.boundAddress().port() : port);
+        boolean chosen = config.advertiseHost() != null || !LocalAddresses.isWildcard(config.bindAddress());
+        return new SelfAddress(new Peer(node, address), chosen);
+    }
+}

@@ -1,0 +1,537 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.internal.io.link.DialRequest;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.LinkEnd;
+import io.barrel.p2p.internal.io.link.LinkTable;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.link.Transport;
+import io.barrel.p2p.internal.io.link.TransportListener;
+import io.barrel.p2p.internal.node.NodeFrames;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeMachine;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.node.NodePorts;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.ProtocolInput;
+import io.barrel.p2p.internal.protocol.ProtocolMessage;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput.Loss;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
+import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
+import io.barrel.p2p.internal.protocol.relay.RelayOutput;
+import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
+import io.barrel.p2p.internal.protocol.swim.RosterOutput;
+import io.barrel.p2p.internal.runtime.access.ClockSkewMonitor;
+import io.barrel.p2p.internal.runtime.access.RefusalReporter;
+import io.barrel.p2p.internal.runtime.access.RevocationEnforcer;
+import io.barrel.p2p.internal.runtime.access.RevocationManager;
+import io.barrel.p2p.internal.runtime.delivery.ApplicationMessages;
+import io.barrel.p2p.internal.runtime.delivery.ApplicationStreams;
+import io.barrel.p2p.internal.runtime.delivery.CommandQueue;
+import io.barrel.p2p.internal.runtime.delivery.MessagingParts;
+import io.barrel.p2p.internal.runtime.join.ContactFinder;
+import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
+import io.barrel.p2p.internal.runtime.link.ChannelGc;
+import io.barrel.p2p.internal.runtime.link.DialProber;
+import io.barrel.p2p.internal.runtime.link.LinkRenewal;
+import io.barrel.p2p.internal.runtime.link.LinkView;
+import io.barrel.p2p.internal.runtime.link.RelayedLinks;
+import io.barrel.p2p.internal.runtime.link.WatchedLinks;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.loop.NodeTimers;
+import io.barrel.p2p.internal.runtime.storage.StoreWriter;
+import io.barrel.p2p.membership.Views;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Drives the machines and the link table of a node: tells them of links and timers, and carries out their effects. On the loop. */
+final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput>, LinkTable.Owner {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");
+
+    private final NodeContext context;
+    private final StoreWriter store;
+    private final SyncDriver sync;
+    private final RevocationManager revoking;
+    private final LocalIncarnation life;
+    private final Runnable clockSet;
+    /** Whether other nodes announce themselves in a discovery directory of this one. */
+    private final boolean sharedDirectory;
+
+    private final Transport transport;
+    private final Loop loop;
+    private final LinkTable links;
+    private final LinkView view;
+    private final NodeMachine machine;
+    private final JoinCoordinator contacts;
+    private final PendingLeaves pendingLeaves;
+    private final NodeTimers timers;
+    private final DialProber probes;
+    private final ApplicationMessages messages;
+    private final ApplicationStreams streams;
+    private final InboundHandler inbound;
+    private final ChannelGc gc;
+    private final InputQueue feed;
+    private final RelayedLinks relayed;
+    private final WatchedLinks watched;
+    /** How many inputs membership had handled when its views were last published. */
+    private long lastPublishedViews;
+
+    private final SnapshotPublisher publisher;
+    private final RefusalReporter refusals;
+    private final LinkRenewal renewal;
+    private final ClockSkewMonitor clocks;
+    private final RevocationEnforcer revocationGuard;
+    private final CommandQueue commands;
+    private long lastHandled;
+    private long incarnation;
+
+    /**
+     * Creates the machines and the link table of a node.
+     *
+     * @param clockSet run when the clock was ahead and is right now; must not block
+     */
+    NodeDriver(
+            NodeContext context,
+            StoreWriter store,
+            SyncDriver sync,
+            RevocationManager revoking,
+            LocalIncarnation life,
+            Runnable clockSet) {
+        this.context = context;
+        this.store = store;
+        this.sync = sync;
+        this.revoking = revoking;
+        this.life = life;
+        this.clockSet = clockSet;
+        this.sharedDirectory = context.discovery.hasDirectoryOutside(context.data.path());
+        LoopCallQueue requests = context.requests;
+        NodeExecutors threads = context.threads;
+        NodeMemory memory = context.shared.memory;
+        HandlerRegistry handlers = context.shared.handlers;
+        this.incarnation = context.settings.incarnation();
+        this.transport = context.transport;
+        this.loop = transport.loop();
+        this.clocks = new ClockSkewMonitor(
+                self(), context.runtime.clock(), context.settings.replica().maxClockSkew(), this::feed);
+        this.links = new LinkTable(self(), context.config.link(), loop, this);
+        this.watched = new WatchedLinks(links);
+        this.view = new LinkView(links);
+        this.revocationGuard = new RevocationEnforcer(self(), context.revocations, context.trust, links);
+        NodePorts ports = new NodePorts(
+                view::rttNanos,
+                view,
+                context.revocations,
+                address -> handlers.find(address) != null,
+                context.runtime.clock()::millis,
+                context.runtime.random(),
+                context.runtime.secureRandom(),
+                memory);
+        this.machine = new NodeMachine(context.settings, ports, this);
+        this.feed = new InputQueue(self(), machine, loop, context.completions, this::onDrained);
+        this.pendingLeaves = new PendingLeaves(loop);
+        this.contacts = new JoinCoordinator(
+                self(),
+                loop,
+                context.discovery::contacts,
+                context.discovery.adviceWhenAlone(context.data.path()),
+                new ContactFinder(
+                        context::self,
+                        loop,
+                        threads.discovery,
+                        this::dial,
+                        node -> links.link(node).map(LinkView::peer)),
+                machine.membership(),
+                machine.roster().view(),
+                this::feed,
+                this::onContactsExhausted);
+        this.timers = new NodeTimers(loop, this::onTimer);
+        this.probes = new DialProber(
+                links, loop, watched::contains, (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
+        this.relayed = new RelayedLinks(links);
+        this.messages = new ApplicationMessages(
+                new MessagingParts(
+                        context.config.messaging(),
+                        memory,
+                        handlers,
+                        threads.handlers,
+                        threads.beside,
+                        threads.replies),
+                requests,
+                feed::feed,
+                context.shared.statistics.requests(),
+                loop,
+                machine::maxQueueUtilization);
+        this.commands = new CommandQueue(self(), loop, requests, this::feed, memory);
+        this.streams = new ApplicationStreams(
+                self(),
+                memory.sent(),
+                links::link,
+                messages::ensureLinked,
+                loop,
+                context.runtime.clock(),
+                requests,
+                context.shared.statistics.streams());
+
+        this.gc = new ChannelGc(
+                context.config.channelGc().sweepPeriod(),
+                context.config.channelGc().minAge(),
+                links,
+                loop,
+                peer -> watched.contains(peer) || machine.isInUse(peer, loop.now()) || streams.uses(peer),
+                peer -> machine.hasUnacked(peer) || streams.hasUnacked(peer),
+                context.shared.statistics.channelsReaped());
+        this.refusals = new RefusalReporter(context.shared.statistics, view::isLinked, links::send);
+        this.inbound = new InboundHandler(context, this, feed, refusals);
+        this.renewal = new LinkRenewal(links, loop, () -> context.self().address(), () -> incarnation);
+        this.publisher = new SnapshotPublisher(context, machine, links, contacts);
+    }
+
+    private NodeId self() {
+        return context.settings.self().node();
+    }
+
+    /** Receives what the transport reports. */
+    TransportListener listener() {
+        return inbound;
+    }
+
+    /** The state that users see. Any thread. */
+    SnapshotPublisher publisher() {
+        return publisher;
+    }
+
+    /** A replicated state; read-only. Any thread. */
+    <P extends ReplicatedState> P part(String name, Class<P> type) {
+        return machine.state(name, type);
+    }
+
+    /** Commands of the application for replicated state. Any thread. */
+    CommandQueue commands() {
+        return commands;
+    }
+
+    /** The contacts through which the node joins. */
+    JoinCoordinator contacts() {
+        return contacts;
+    }
+
+    /** The links of this node. Confined to the loop. */
+    LinkTable links() {
+        return links;
+    }
+
+    /** Messages of the application. Any thread. */
+    ApplicationMessages messages() {
+        return messages;
+    }
+
+    /** Streams of the application. */
+    ApplicationStreams streams() {
+        return streams;
+    }
+
+    /** The members. Any thread. */
+    Roster roster() {
+        return machine.roster().view();
+    }
+
+    boolean isStale(NodeId node, Session session) {
+        return links.isStale(node, session);
+    }
+
+    /** The clocks of other nodes, as reported in handshakes. */
+    ClockSkewMonitor clocks() {
+        return clocks;
+    }
+
+    @Override
+    public int compareIncarnations(long incarnation, long other) {
+        return clocks.compareIncarnations(incarnation, other);
+    }
+
+    void start() {
+        gc.start();
+        feed(new NodeInput.OfMembership(new MembershipInput.Start()));
+    }
+
+    /** Replaces links whose peers know an earlier certificate or address of this node. */
+    void renewLinks() {
+        renewal.begin();
+    }
+
+    /** Leaves. The request ends when members that stay know of it, or when the time is up. */
+    void leave(long timeoutMillis, LoopCall<Views> request) {
+        pendingLeaves.await(() -> request.complete(publisher.views()), timeoutMillis);
+        commands.flush();
+        feed(new MembershipInput.Leave());
+    }
+
+    void linkUp(Link link, @Nullable DialRequest dial) {
+        Optional<DialFailure> revocation = revocationGuard.check(link.peer());
+        if (revocation.isPresent()) {
+            // It was revoked after the handshake.
+            link.close(CloseReason.REJECTED);
+            if (dial != null) {
+                dialFailed(dial, revocation.get());
+            }
+            return;
+        }
+        links.linkUp(link, dial);
+        renewal.linkUp(link);
+        if (dial != null) {
+            contacts.linkUp(link, dial);
+            renewal.onDialEnded(dial);
+        }
+        publish();
+    }
+
+    void dialFailed(DialRequest dial, DialFailure failure) {
+        links.dialFailed(dial, failure);
+        contacts.dialFailed(dial, failure);
+        clocks.dialFailed(dial, failure);
+        renewal.onDialEnded(dial);
+        publish();
+    }
+
+    void linkDown(Link link, LinkEnd end) {
+        links.linkDown(link, end);
+        publish();
+    }
+
+    /** Whether a neighbour has not read what was sent to it. */
+    boolean isCongested() {
+        return watched.any(view::isCongested);
+    }
+
+    @Override
+    public void dial(DialRequest request) {
+        publisher.onDial();
+        Optional<DialFailure> revocation = revocationGuard.check(request.expected());
+        if (revocation.isPresent()) {
+            loop.execute(() -> dialFailed(request, revocation.get()));
+        } else {
+            transport.dial(request);
+        }
+    }
+
+    @Override
+    public void linked(Peer peer) {
+        watched.linked(peer.node());
+        feed(new NodeInput.Linked(peer, view.incarnation(peer.node()), view.route(peer.node())));
+        probes.onLinked(peer.node());
+        streams.onLinked(peer.node());
+    }
+
+    @Override
+    public void relinked(Peer peer) {
+        relinked(peer.node(), true);
+    }
+
+    @Override
+    public void replaced(Peer peer) {
+        relinked(peer.node(), false);
+    }
+
+    private void relinked(NodeId peer, boolean lost) {
+        feed(new NodeInput.Relinked(peer, view.incarnation(peer), view.route(peer), lost));
+        streams.onLinked(peer);
+    }
+
+    @Override
+    public void unlinked(NodeId peer, LinkEnd end, boolean refused) {
+        contacts.onLinkLost(peer);
+        probes.onFailed(peer, refused);
+        boolean restarted = end.by() == LinkEnd.By.LOST && end.reason() == CloseReason.STALE_INCARNATION;
+        Loss loss = refused ? Loss.REJECTED : LinkView.loss(end);
+        feed(new NodeInput.Unlinked(peer, restarted ? Loss.FAILED : loss, restarted));
+        streams.onUnlinked(peer);
+    }
+
+    @Override
+    public void connectFailed(NodeId peer, DialFailure failure) {
+        probes.onFailed(peer, failure.responded());
+        feed(new NodeInput.ConnectFailed(peer, failure.isRefusal(), failure.detail()));
+    }
+
+    private void feed(MembershipInput input) {
+        feed(new NodeInput.OfMembership(input));
+    }
+
+    void feed(ProtocolInput input) {
+        feed.feed(input);
+    }
+
+    /** Publishes what has changed. */
+    private void onDrained() {
+        messages.preventStarvation();
+        if (machine.handled() == lastHandled) {
+            return;
+        }
+        lastHandled = machine.handled();
+        life.onTimestamp(machine.latestTimestamp());
+        if (machine.membership().handled() != lastPublishedViews) {
+            lastPublishedViews = machine.membership().handled();
+            watched.set(machine.membership().activeOrPending());
+            publish();
+        } else {
+            publisher.publishEvents();
+        }
+    }
+
+    @Override
+    public void send(NodeId to, ProtocolMessage message) {
+        context.shared.statistics.countSent(message);
+        links.send(to, NodeFrames.encode(message));
+    }
+
+    @Override
+    public void send(NodeId to, int lane, ProtocolMessage message) {
+        context.shared.statistics.countSent(message);
+        links.link(to).ifPresent(link -> send(link, lane, message));
+    }
+
+    /**
+     * If there is no memory for a frame, the link ends, because nothing that follows the frame could be used. On the next link all is sent
+     * again that has not arrived.
+     */
+    static void send(Link link, int lane, ProtocolMessage message) {
+        try {
+            link.send(lane, NodeFrames.encode(message));
+        } catch (OutOfMemoryError e) {
+            log.atWarn()
+                    .addKeyValue("peer", link.peer())
+                    .log("Closing the link to {}: {}", link.peer(), "there is no memory for a message to it");
+            link.close(CloseReason.OVERFLOW);
+        }
+    }
+
+    @Override
+    public void connect(Peer peer) {
+        links.connect(peer);
+    }
+
+    @Override
+    public void schedule(ProtocolTimer timer, long delayMillis) {
+        timers.schedule(timer, delayMillis);
+    }
+
+    @Override
+    public void cancel(ProtocolTimer timer) {
+        timers.cancel(timer);
+    }
+
+    @Override
+    public void emit(ProtocolOutput output) {
+        if (output instanceof ExchangeOutput of) {
+            messages.apply(of);
+        } else if (output instanceof RelayOutput of) {
+            apply(of);
+        } else if (output instanceof GossipOutput.Deliver deliver) {
+            context.shared.subscribers.deliver(deliver.id(), deliver.broadcast());
+        } else if (output instanceof NodeOutput.Emit emit) {
+            publisher.add(emit.event());
+            if (emit.event() instanceof MemberDown down && !watched.contains(down.node())) {
+                gc.onMemberDead(down.node(), context.config.link().idleTimeout().toMillis());
+            }
+        } else if (output instanceof PartOutput.Notify notify) {
+            context.capabilities.onNotice(notify.notice());
+        } else if (output instanceof NodeOutput.Keep keep) {
+            store.enqueue(keep);
+        } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
+            contacts.onSyncChanged();
+            sync.apply((NodeOutput) output);
+        } else if (output instanceof NodeOutput.FindContact find) {
+            contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
+        } else if (output instanceof NodeOutput.Parted) {
+            pendingLeaves.onAcknowledged();
+        } else if (output instanceof MembershipOutput.SeekContact) {
+            contacts.seek();
+        } else if (output instanceof MembershipOutput.SeekStranger || output instanceof SyncOutput.TryContacts) {
+            contacts.seekUnknownContact(output instanceof SyncOutput.TryContacts);
+        } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
+            incarnation = adopt.incarnation();
+            life.adopt(incarnation);
+        } else if (output instanceof NodeOutput.SetBack setBack) {
+            incarnation = setBack.incarnation();
+            life.onClockCorrected(setBack);
+            clockSet.run();
+            renewal.begin();
+        } else if (output instanceof NodeOutput.OfClocks of) {
+            clocks.report(of.news());
+        } else if (output instanceof NodeOutput.Refused refused) {
+            refusals.onRefused(refused, clocks.isSkewKnown(), loop.now());
+        } else if (output instanceof PartOutput.Answered answered) {
+            commands.onResult(answered);
+        } else if (output instanceof NodeOutput.Revoked revoked) {
+            revoking.save();
+            revocationGuard.onRevoked(revoked.node());
+        } else if (output instanceof NodeOutput.Violated violated) {
+            inbound.violated(violated.peer(), violated.detail());
+        } else if (output instanceof NodeOutput.Dropped dropped) {
+            context.shared.statistics.count(dropped);
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void apply(RelayOutput output) {
+        if (output instanceof RelayOutput.Arrived arrived) {
+            transport.receive(arrived.back(), arrived.packet());
+        } else if (output instanceof RelayOutput.ConnectOver connect) {
+            relayed.connect(connect);
+        } else if (output instanceof RelayOutput.Renew renew) {
+            links.renew(renew.node());
+        } else if (output instanceof RelayOutput.Abandon abandon) {
+            relayed.abandon(abandon.route());
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void onContactsExhausted(boolean none, boolean refused, boolean outnumbered) {
+        ContactSearchResult refusal = outnumbered ? ContactSearchResult.OUTNUMBERED : ContactSearchResult.REFUSED;
+        feed(new NodeInput.ContactsTried(refused ? refusal : unanswered(none)));
+    }
+
+    /** What follows if no contact has answered; {@code none} if there was none to try. */
+    private ContactSearchResult unanswered(boolean none) {
+        if (!none || !context.discovery.isConclusive()) {
+            return ContactSearchResult.UNANSWERED;
+        }
+        return sharedDirectory || context.trust.pins().isEmpty()
+                ? ContactSearchResult.ALONE
+                : ContactSearchResult.NO_CONTACT;
+    }
+
+    private void onTimer(ProtocolTimer timer) {
+        context.shared.statistics.count(timer);
+        feed(new NodeInput.TimerFired(timer));
+    }
+
+    private void publish() {
+        if (!feed.isDraining()) {
+            publisher.publishViews();
+        }
+    }
+}

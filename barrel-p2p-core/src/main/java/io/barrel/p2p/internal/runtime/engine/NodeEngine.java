@@ -1,0 +1,426 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.discovery.ContactSpec;
+import io.barrel.p2p.engine.NodeInfo;
+import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.gossip.GossipStatus;
+import io.barrel.p2p.internal.client.MembershipPort;
+import io.barrel.p2p.internal.client.MessagingPort;
+import io.barrel.p2p.internal.client.PathPort;
+import io.barrel.p2p.internal.client.ServicePort;
+import io.barrel.p2p.internal.client.backup.BackupPort;
+import io.barrel.p2p.internal.client.gossip.GossipPort;
+import io.barrel.p2p.internal.client.lock.LockPort;
+import io.barrel.p2p.internal.client.stream.StreamPort;
+import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.rpc.ExchangeInput;
+import io.barrel.p2p.internal.protocol.stream.StreamChannel;
+import io.barrel.p2p.internal.protocol.stream.StreamParameters;
+import io.barrel.p2p.internal.runtime.access.AdmissionController;
+import io.barrel.p2p.internal.runtime.access.NodeAuthenticator;
+import io.barrel.p2p.internal.runtime.access.RevocationManager;
+import io.barrel.p2p.internal.runtime.delivery.BroadcastQueue;
+import io.barrel.p2p.internal.runtime.link.LinkMigrations;
+import io.barrel.p2p.internal.runtime.link.LinkPathQuery;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
+import io.barrel.p2p.internal.runtime.metrics.SharedLimit;
+import io.barrel.p2p.internal.runtime.storage.StoreWriter;
+import io.barrel.p2p.membership.Views;
+import io.barrel.p2p.path.PeerPath;
+import io.barrel.p2p.revocation.Revocations;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.security.AuthStatus;
+import io.barrel.p2p.security.KeyRotation;
+import io.barrel.p2p.security.TrustStore;
+import io.barrel.p2p.stream.StreamStatus;
+import io.barrel.p2p.transport.Connection;
+import io.barrel.p2p.transport.TransportStatistics;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A running node. Any thread may read its state; everything else is done on the loop. An engine runs once: after a stop it
+ * cannot be started again.
+ */
+public final class NodeEngine
+        implements BackupPort, GossipPort, MembershipPort<ContactSpec>, ServicePort, LockPort, PathPort, StreamPort {
+
+    /** How long leaving and each step of stopping may take, in milliseconds. */
+    static final long GRACE_MILLIS = 500;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.NodeEngine");
+
+    private final NodeContext context;
+    private final RevocationManager revocationManager;
+    private final LocalIncarnation incarnations;
+    private final NodeDriver driver;
+    private final Optional<MessagingPort> messaging;
+    private final NodeAuthenticator authenticator;
+    private final NodeMaintenance maintenance;
+    private final BroadcastQueue broadcasts;
+    private final ShutdownSteps shutdown = new ShutdownSteps();
+    private final JoinLeaveRequests joinLeave;
+    private final LinkPathQuery paths;
+    private final LinkMigrations migrations;
+    private final StoreWriter store;
+    private final SyncDriver sync;
+
+    /** Wires the components of a node, without starting it. */
+    public NodeEngine(NodeContext context) {
+        this.context = context;
+        NodeId self = context.self().node();
+        Loop loop = context.loop;
+        LoopCallQueue requests = context.requests;
+        NodeExecutors threads = context.threads;
+        this.store = new StoreWriter(
+                context.store.store(),
+                context.store.status(),
+                threads.store,
+                loop,
+                requests,
+                this::feed,
+                context.shared.memory.changes().max());
+        this.sync = new SyncDriver(self, loop, requests, store, this::feed, () -> DurableStates.of(this));
+        this.revocationManager = new RevocationManager(
+                context.revocations,
+                context.revocationFile,
+                context.trust,
+                context.keys::identity,
+                context.runtime.clock(),
+                threads.disk,
+                requests,
+                this::feed);
+        this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
+        this.driver = new NodeDriver(context, store, sync, revocationManager, incarnations, this::clockSet);
+        this.messaging = Optional.of(driver.messages());
+        this.maintenance = new NodeMaintenance(context, driver);
+        this.joinLeave = new JoinLeaveRequests(self, driver, maintenance.announcement(), requests);
+        this.paths = new LinkPathQuery(driver.links(), loop, requests);
+        this.migrations = new LinkMigrations(driver.links(), requests, context.shared.statistics);
+        this.broadcasts = new BroadcastQueue(
+                self, loop, requests, driver::isCongested, driver::feed, context.shared.memory.sent());
+        this.authenticator = new NodeAuthenticator(
+                context.handshakes,
+                context.trust,
+                context.shared.authStatistics,
+                driver::isStale,
+                new AdmissionController(
+                        context.config.admission(),
+                        context.config.auth().handshakeTimeout().toMillis() / 2,
+                        loop,
+                        threads.admission),
+                loop,
+                threads.disk,
+                context.events::publish,
+                driver.clocks());
+    }
+
+    /** Restores the replicas from the store, opens the transport, and begins to join. */
+    public void start() {
+        store.restore(context.store.takeContent());
+        context.bound.opener().open(authenticator, driver.listener());
+        Peer self = context.self();
+        log.atInfo()
+                .addKeyValue("node", self.node())
+                .addKeyValue("incarnation", context.incarnation.get())
+                .log("{} started; others reach it at {} (UDP)", self.node(), self.address());
+        maintenance.start(driver::start);
+    }
+
+    /** The current views. */
+    @Override
+    public Views views() {
+        return driver.publisher().views();
+    }
+
+    /** The current state of the node. */
+    public NodeInfo info() {
+        NodeSnapshot state = driver.publisher().state();
+        return new NodeInfo(
+                context.self(),
+                state.node(),
+                driver.publisher().wallTime(state.since()),
+                context.incarnation.get(),
+                context.keys.identity().publicKey().fingerprint(),
+                Version.current(),
+                incarnations.startedAt(),
+                context.data.path(),
+                driver.publisher().attempts(),
+                driver.publisher().isCatchingUp(),
+                state.departed(),
+                context.transport.quicCodec().orElse(null));
+    }
+
+    /** The current links, newest first. */
+    public List<Connection> connections() {
+        return driver.publisher().state().connections();
+    }
+
+    @Override
+    public CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> wanted) {
+        return paths.find(wanted);
+    }
+
+    @Override
+    public CompletableFuture<PeerPath> migrate(NodeId peer, Duration timeout) {
+        return migrations.migrate(peer, timeout);
+    }
+
+    /** Counts of the transport. */
+    public TransportStatistics transport() {
+        return context.transport.statistics();
+    }
+
+    /** The current state of authentication. */
+    public AuthStatus authentication() {
+        return context.shared.authStatistics.status(context.config.auth(), context.trust.size(), context.keys);
+    }
+
+    /** Publishes a broadcast; see {@link io.barrel.p2p.gossip.Gossip#publish}. The caller does not change the payload any more. */
+    @Override
+    public CompletionStage<Void> publish(String topic, ByteBuffer payload, Map<String, String> context) {
+        return broadcasts.add(new NodeInput.Publish(topic, payload, context));
+    }
+
+    /** Messages of the application; never empty. The same object each time, so that sending does not allocate one. */
+    public Optional<MessagingPort> messaging() {
+        return messaging;
+    }
+
+    /** Utilization of a limit, from 0 to 1. */
+    public double utilization(SharedLimit limit) {
+        return switch (limit) {
+            case MESSAGES -> driver.messages().utilization();
+            case QUEUE -> driver.messages().maxQueueUtilization();
+            case BROADCASTS -> broadcasts.utilization();
+            case CHANGES -> driver.commands().utilization();
+        };
+    }
+
+    @Override
+    public CompletableFuture<StreamChannel> begin(StreamParameters terms) {
+        return driver.streams().begin(terms);
+    }
+
+    @Override
+    public CompletableFuture<List<StreamStatus>> streams() {
+        return driver.streams().streams();
+    }
+
+    @Override
+    public CompletableFuture<CommandResult> submit(StateCommand command) {
+        return driver.commands().submit(command);
+    }
+
+    @Override
+    public <P extends ReplicatedState> P state(String name, Class<P> type) {
+        return driver.part(name, type);
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitStored(String part) {
+        return store.stored(part);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
+        return sync.awaitSynchronized(timeoutMillis);
+    }
+
+    @Override
+    public void backup(Path to) {
+        context.store.store().backup(to);
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future, Duration timeout)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        context.runtime.await(future, timeout);
+    }
+
+    private void feed(NodeInput input) {
+        driver.feed(input);
+    }
+
+    @Override
+    public NodeId name() {
+        return context.self().node();
+    }
+
+    @Override
+    public boolean isSelf(NodeId node) {
+        return context.self().node().equals(node);
+    }
+
+    @Override
+    public boolean isSuspected(NodeId node) {
+        return roster().count(MemberStatus.SUSPECT) > 0
+                && roster().member(node)
+                        .filter(member -> member.status() == MemberStatus.SUSPECT)
+                        .isPresent();
+    }
+
+    @Override
+    public long rttNanos(NodeId node) {
+        return driver.publisher().state().rttNanos(node);
+    }
+
+    @Override
+    public boolean isJoining() {
+        return driver.publisher().state().node() == NodeState.JOINING;
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return driver.publisher().state().node() == NodeState.LEFT;
+    }
+
+    @Override
+    public void onLoop(Runnable task) {
+        context.loop.execute(task);
+    }
+
+    @Override
+    public long now() {
+        return context.loop.now();
+    }
+
+    @Override
+    public Runnable schedule(long delayMillis, Runnable task) {
+        return context.loop.schedule(task, delayMillis)::cancel;
+    }
+
+    @Override
+    public long wallMillis() {
+        return context.runtime.clock().millis();
+    }
+
+    @Override
+    public boolean isCatchingUp() {
+        return driver.publisher().isCatchingUp();
+    }
+
+    @Override
+    public <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return context.loop.awaitable(future);
+    }
+
+    /** The current broadcast tree. */
+    @Override
+    public GossipStatus gossip() {
+        return driver.publisher().gossip();
+    }
+
+    /** The members. */
+    public Roster roster() {
+        return driver.roster();
+    }
+
+    /** The pinned keys. */
+    public TrustStore trustStore() {
+        return revocationManager.trustStore();
+    }
+
+    /** The revocations. */
+    public Revocations revocations() {
+        return revocationManager;
+    }
+
+    /** How many revocations are in force. */
+    public int revocationsInForce() {
+        return context.revocations.inForce();
+    }
+
+    /** Rotation of the keys. */
+    public KeyRotation keyRotation() {
+        return maintenance.rotation();
+    }
+
+    /** Joins through a contact. Fails at once while 64 joins and leaves are in flight. */
+    @Override
+    public CompletionStage<Views> join(ContactSpec contact) {
+        return joinLeave.join(contact);
+    }
+
+    /** Leaves the overlay and withdraws the endpoint that discovery published. */
+    @Override
+    public CompletionStage<Views> leave() {
+        return joinLeave.leave(2 * GRACE_MILLIS);
+    }
+
+    private void clockSet() {
+        maintenance.onClockCorrected();
+    }
+
+    /**
+     * Leaves, hands the durable state over, and closes everything. Blocks for the hand-over and about two seconds at
+     * most.
+     *
+     * @param handOverTimeout how long the hand-over may take; zero for none
+     */
+    public void stop(Duration handOverTimeout) {
+        shutdown.step(() -> {
+            if (!joinLeave.hasLeft()) {
+                await(leave());
+            }
+        });
+        if (!handOverTimeout.isZero()) {
+            shutdown.step(() -> sync.handOver(handOverTimeout, driver.commands()::flush, context.runtime));
+        }
+        shutdown.step(maintenance::stop);
+        shutdown.step(this::failPendingCalls);
+        shutdown.step(() -> context.transport.close(CloseReason.SHUTDOWN, GRACE_MILLIS));
+        // Those that were added meanwhile.
+        shutdown.step(context.requests::close);
+        shutdown.step(context.completions::finish);
+        shutdown.step(() -> store.close(GRACE_MILLIS));
+        context.threads.shutdown(shutdown, GRACE_MILLIS, context.capabilities::onGraceExpired);
+        shutdown.step(() -> context.events.close(GRACE_MILLIS));
+        shutdown.step(context.data::close);
+        shutdown.throwIfFailed();
+        NodeId self = context.self().node();
+        log.atInfo().addKeyValue("node", self).log("{} stopped", self);
+    }
+
+    private void failPendingCalls() {
+        context.requests.post(() -> {
+            // First, because messages know whether they may have been handled.
+            driver.feed(new ExchangeInput.Stop());
+            driver.streams().stop();
+            context.requests.close();
+        });
+    }
+
+    private void await(CompletionStage<Views> leaving) {
+        try {
+            context.runtime.await(leaving.toCompletableFuture(), Duration.ofMillis(3 * GRACE_MILLIS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException e) {
+            log.atWarn()
+                    .addKeyValue("node", context.self().node())
+                    .log("Leaving did not end in time; peers will see this node as down ({})", e.toString());
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.node.NodeSettings;
+import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
+import io.barrel.p2p.internal.runtime.delivery.MessagingParts;
+import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
+import io.barrel.p2p.internal.runtime.loop.FatalErrorThreadFactory;
+import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
+import io.barrel.p2p.internal.state.claim.CallbackKind;
+import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.stream.StreamConfig;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The thread pools of one run of a node: those that run code of the application, and those for its own work that may block. */
+public final class NodeExecutors {
+
+    /** Subscribers that may wait for a thread: each has one task at most. */
+    private static final int GOSSIP_TASKS = 4_096;
+
+    /**
+     * Callbacks of one kind that may run, and block, at once. One listener or election takes only a few of these threads. They
+     * are started on demand and end when idle.
+     */
+    private static final int CALLBACK_THREADS = 256;
+
+    /** The same for shards: by default, 32 groups may block in all their calls of {@code releasing}. */
+    private static final int SHARD_THREADS = 2_048;
+
+    /** Recurrences that are asked at once. They compute, and thousands may be due together. */
+    private static final int PLANNING_THREADS = 8;
+
+    /** Callbacks of one kind that may wait for a thread: each listener, group or job has a few tasks at most. */
+    private static final int CALLBACK_TASKS = 65_536;
+
+    /** Jobs that may wait for a thread: none does but for a moment. */
+    private static final int JOB_TASKS = 1_024;
+
+    /** Tasks that tell caches of evictions: there is one at a time. */
+    private static final int CACHE_TASKS = 4;
+
+    /** Streams that may wait for a thread: most nodes have no room for so many. */
+    private static final int STREAM_TASKS = 65_536;
+
+    /** Conversations that may wait for a thread: each has one task, or one for each message if its handler takes them in any order. */
+    private static final int HANDLER_TASKS = 65_536;
+
+    /** Futures that may complete at the same time, each with the stages that depend on it. */
+    private static final int REPLY_THREADS = 4;
+
+    /** Futures that may wait for such a thread. */
+    private static final int REPLY_TASKS = 65_536;
+
+    private static final int MAX_QUEUED_TASKS = 1_024;
+
+    /** Look-ups that may run at once, so that others can go on while some hang, as on a dead file server. */
+    private static final int DISCOVERY_THREADS = 4;
+
+    /** Policies that may block at once. */
+    private static final int ADMISSION_THREADS = 4;
+
+    private final NodeRuntime runtime;
+    private final String prefix;
+
+    /** Calls listeners to events, one after the other. */
+    final ExecutorService events;
+
+    /** Calls listeners to broadcasts. */
+    public final ExecutorService gossip;
+
+    /** An executor for each kind of callback. */
+    private final Map<CallbackKind, ExecutorService> callbacks = new EnumMap<>(CallbackKind.class);
+
+    /** Runs jobs and handlers of reminders. */
+    public final ExecutorService jobs;
+
+    /** Tells caches what other nodes evict. */
+    public final ExecutorService caches;
+
+    /** Runs handlers of streams. */
+    public final ExecutorService streams;
+
+    /** Runs handlers of messages. */
+    final ExecutorService handlers;
+
+    /** Runs handlers that others wait for, in addition to those that wait themselves. */
+    final ExecutorService beside;
+
+    /** Completes futures, and runs the stages that depend on them. */
+    final ExecutorService replies;
+
+    /** Runs discovery look-ups. */
+    final ExecutorService discovery;
+
+    /** Writes files. */
+    final ExecutorService disk;
+
+    /** Persists replicated state. Closed by the store writer. */
+    final ExecutorService store;
+
+    /** Runs admission policies. */
+    final ExecutorService admission;
+
+    /** Publishes the endpoint of the node for discovery. */
+    final ExecutorService announcement;
+
+    /**
+     * Creates the pools; their threads start on demand.
+     *
+     * @param factory makes the threads that run code of the application; null for daemon threads
+     * @param failed see {@link FatalErrorThreadFactory}
+     */
+    NodeExecutors(
+            NodeRuntime runtime,
+            @Nullable ThreadFactory factory,
+            NodeSettings settings,
+            Loop loop,
+            Consumer<Throwable> failed) {
+        this.runtime = runtime;
+        this.prefix = "barrel-p2p-" + settings.self().address().port() + "-";
+        ThreadFactory user =
+                new FatalErrorThreadFactory(factory == null ? FatalErrorThreadFactory::daemon : factory, failed);
+        this.events = executor(user, "events", 1, EventDispatcher.CAPACITY);
+        this.gossip = executor(user, "gossip", settings.gossip().listenerThreads(), GOSSIP_TASKS);
+        for (CallbackKind kind : CallbackKind.values()) {
+            int threads = switch (kind) {
+                case SHARDS -> SHARD_THREADS;
+                case PLANNING -> PLANNING_THREADS;
+                case MAPS, LEADERS, FITNESS, COMPLETIONS -> CALLBACK_THREADS;
+            };
+            callbacks.put(kind, executor(user, kind.name().toLowerCase(Locale.ROOT), threads, CALLBACK_TASKS));
+        }
+        this.jobs = executor(
+                user,
+                "jobs",
+                settings.options(ScheduleConfig.class, ScheduleConfig.DEFAULT).threads(),
+                JOB_TASKS);
+        this.caches = executor(user, "caches", 1, CACHE_TASKS);
+        this.streams = executor(
+                user,
+                "streams",
+                settings.options(StreamConfig.class, StreamConfig.DEFAULT).handlerThreads(),
+                STREAM_TASKS);
+        this.handlers = executor(user, "handlers", settings.messaging().handlerThreads(), HANDLER_TASKS);
+        this.beside = executor(user, "beside", MessagingParts.MAX_NESTED, MessagingParts.MAX_NESTED);
+        this.replies = executor(user, "replies", REPLY_THREADS, REPLY_TASKS);
+
+        ThreadFactory own = new FatalErrorThreadFactory(FatalErrorThreadFactory::daemon, loop::fail);
+        this.discovery = executor(own, "discovery", DISCOVERY_THREADS, MAX_QUEUED_TASKS);
+        this.disk = executor(own, "disk", 1, MAX_QUEUED_TASKS);
+        this.store = executor(own, "store", 1, MAX_QUEUED_TASKS);
+        this.admission = executor(own, "admission", ADMISSION_THREADS, MAX_QUEUED_TASKS);
+        this.announcement = executor(own, "announcement", 1, MAX_QUEUED_TASKS);
+    }
+
+    private ExecutorService executor(ThreadFactory factory, String purpose, int threads, int capacity) {
+        return runtime.executor(prefix + purpose, threads, capacity, factory);
+    }
+
+    /** The executor of one kind of callback. */
+    public @Nullable ExecutorService callbacks(CallbackKind kind) {
+        return callbacks.get(kind);
+    }
+
+    /**
+     * Shuts down all pools but those of events and the store. Each step takes at most the grace period.
+     *
+     * @param graceExpired runs before callbacks are interrupted
+     */
+    void shutdown(ShutdownSteps steps, long graceMillis, Runnable graceExpired) {
+        // Others run again what does not end now.
+        steps.step(() -> ExecutorShutdown.close(jobs, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(caches, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(streams, graceMillis));
+        steps.step(() -> endCallbacks(graceMillis, graceExpired));
+        steps.step(() -> ExecutorShutdown.close(gossip, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(beside, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(handlers, graceMillis));
+        steps.step(() -> ExecutorShutdown.closeAndRunPending(replies, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(announcement, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(discovery, graceMillis));
+        // No peer waits for a policy any more.
+        steps.step(() -> ExecutorShutdown.interrupt(admission));
+        steps.step(() -> ExecutorShutdown.close(disk, graceMillis));
+    }
+
+    /** All kinds of callbacks share one grace period; calls that outlast it are interrupted. */
+    private void endCallbacks(long graceMillis, Runnable graceExpired) {
+        callbacks.values().forEach(ExecutorService::shutdown);
+        long shutdown = runtime.clock().millis() + graceMillis;
+        try {
+            for (ExecutorService executor : callbacks.values()) {
+                long left = Math.min(graceMillis, shutdown - runtime.clock().millis());
+                executor.awaitTermination(Math.max(0, left), TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        graceExpired.run();
+        callbacks.forEach((kind, executor) -> {
+            List<Runnable> notBegun = ExecutorShutdown.interrupt(executor);
+            if (kind == CallbackKind.COMPLETIONS) {
+                notBegun.forEach(Runnable::run);
+            }
+        });
+    }
+}

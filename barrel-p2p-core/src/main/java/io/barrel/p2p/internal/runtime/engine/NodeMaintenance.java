@@ -1,0 +1,102 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.internal.io.address.AddressMonitor;
+import io.barrel.p2p.internal.io.address.LocalAddresses;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.runtime.access.CertificateManager;
+import io.barrel.p2p.internal.runtime.access.NotifyingKeyRotation;
+import io.barrel.p2p.internal.runtime.join.DiscoveryAnnouncer;
+import io.barrel.p2p.internal.runtime.join.StaleEndpointCleaner;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.security.KeyRotation;
+
+/**
+ * Maintains what other nodes need to reach a running node: its certificate, its advertised address and its discovery
+ * announcement. Propagates changes to links and members.
+ */
+final class NodeMaintenance {
+
+    private final NodeContext context;
+    private final NodeDriver driver;
+    private final CertificateManager certificate;
+    private final AddressMonitor address;
+    private final DiscoveryAnnouncer announcement;
+    private final KeyRotation rotation;
+
+    /** Does nothing yet. */
+    NodeMaintenance(NodeContext context, NodeDriver driver) {
+        this.context = context;
+        this.driver = driver;
+        Loop loop = context.loop;
+        this.announcement = new DiscoveryAnnouncer(
+                context.discovery, context::self, context.threads.announcement, loop, staleEndpoints()::check);
+        this.certificate = new CertificateManager(
+                context.config.tls(),
+                context.keys,
+                context.transport,
+                context.runtime.clock(),
+                context.threads.disk,
+                new CertificateManager.Ports(driver::renewLinks, this::rotateCertificate, context.events::publish));
+        this.address = new AddressMonitor(
+                context.address,
+                LocalAddresses::ofThisHost,
+                driver.links(),
+                () -> driver.roster().count(MemberStatus.ALIVE),
+                loop,
+                context.threads.disk,
+                this::onAddressChanged);
+        this.rotation = new NotifyingKeyRotation(context.keys, certificate::onChanged, context.events::publish);
+    }
+
+    private StaleEndpointCleaner staleEndpoints() {
+        return new StaleEndpointCleaner(
+                node -> driver.roster().member(node).isPresent(),
+                () -> driver.publisher().state().node() == NodeState.JOINED,
+                driver.contacts()::probe,
+                outdated -> announcement.remove(outdated));
+    }
+
+    /**
+     * Begins. Not on the loop.
+     *
+     * @param announced run on the loop when the node is announced, or when that takes too long
+     */
+    void start(Runnable announced) {
+        certificate.start();
+        address.start();
+        announcement.start(announced);
+    }
+
+    /** Takes no more certificates from their source. */
+    void stop() {
+        certificate.stop();
+    }
+
+    /** The clock was set: the certificate may not be valid yet. On the loop. */
+    void onClockCorrected() {
+        certificate.checkExpiry();
+    }
+
+    /** Announces this node to discovery, from its start until it leaves. */
+    DiscoveryAnnouncer announcement() {
+        return announcement;
+    }
+
+    /** Rotation of the keys. A changed certificate is in use at once. */
+    KeyRotation rotation() {
+        return rotation;
+    }
+
+    private void rotateCertificate() {
+        rotation.rotateCertificate();
+    }
+
+    private void onAddressChanged() {
+        driver.feed(new NodeInput.AddressChanged(context.self().address()));
+        driver.renewLinks();
+        announcement.onAddressChanged();
+        context.events.enqueue(context.shared.addressListeners, context.self().address());
+    }
+}

@@ -1,0 +1,66 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.engine.MemoryConfig;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.client.HandlerRegistry;
+import io.barrel.p2p.internal.client.gossip.Subscribers;
+import io.barrel.p2p.internal.io.keys.AuthStatistics;
+import io.barrel.p2p.internal.runtime.metrics.NodeStatistics;
+import io.barrel.p2p.replica.PartConfig;
+import io.barrel.p2p.store.StoreStatus;
+import io.barrel.p2p.wire.PeerAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** What all runs of a node share: its configuration, the application's listeners and handlers, and its counters. Any thread. */
+public final class SharedState {
+
+    /** The configuration. */
+    public final BarrelP2pConfig config;
+
+    /** Network, threads, time and randomness. */
+    public final NodeRuntime runtime;
+
+    /** The listeners to events. */
+    public final List<Consumer<? super NodeEvent>> listeners = new CopyOnWriteArrayList<>();
+
+    /** The listeners to changes of the advertised address. */
+    public final List<Consumer<? super PeerAddress>> addressListeners = new CopyOnWriteArrayList<>();
+
+    /** The handlers of messages. */
+    public final HandlerRegistry handlers = new HandlerRegistry();
+
+    /** The subscribers to broadcasts. */
+    public final Subscribers subscribers;
+
+    /** The memory budgets. */
+    public final NodeMemory memory;
+
+    /** The counters of the node. */
+    public final NodeStatistics statistics = new NodeStatistics();
+
+    /** The counters of authentication. */
+    public final AuthStatistics authStatistics = new AuthStatistics();
+
+    /** The state of the store. */
+    public final StoreStatus storeStatus = new StoreStatus();
+
+    /** Creates the state of a node that has not started yet. */
+    public SharedState(BarrelP2pConfig config, NodeRuntime runtime) {
+        this.config = config;
+        this.runtime = runtime;
+        MemoryConfig shares = MemoryConfig.of(config.parts());
+        this.memory = NodeMemory.ofHeap(shares.heapPercent(), shares.dataPercent());
+        this.subscribers = new Subscribers(
+                config.gossip(), statistics.gossipDropped(), runtime.clock()::millis, memory.listenerQueues());
+    }
+
+    /** The configured options of that type; empty if the defaults apply. */
+    public <C extends PartConfig> Optional<C> options(Class<C> type) {
+        return config.parts().stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+}

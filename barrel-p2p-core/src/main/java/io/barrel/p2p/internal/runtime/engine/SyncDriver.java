@@ -1,0 +1,152 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.protocol.replica.SyncOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.storage.StoreWriter;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the sync and hand-over outputs of durable state, and completes the calls that wait for them. On the loop,
+ * unless noted.
+ */
+final class SyncDriver {
+
+    private static final int MAX_WAITING = 65_536;
+
+    private final NodeId self;
+    private final Loop loop;
+    private final LoopCallQueue requests;
+    private final StoreWriter store;
+    private final Consumer<NodeInput> machine;
+    private final Supplier<DurableStates> parts;
+    private final SyncLog log;
+    private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
+    private final InFlightLimit stops = new InFlightLimit("hand-overs", 1);
+    private final Set<LoopCall<Boolean>> waiting = new LinkedHashSet<>();
+    private @Nullable LoopCall<Void> handOver;
+
+    SyncDriver(
+            NodeId self,
+            Loop loop,
+            LoopCallQueue requests,
+            StoreWriter store,
+            Consumer<NodeInput> machine,
+            Supplier<DurableStates> parts) {
+        this.self = self;
+        this.loop = loop;
+        this.requests = requests;
+        this.store = store;
+        this.machine = machine;
+        this.parts = parts;
+        this.log = new SyncLog(self, loop, parts);
+    }
+
+    /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitSynchronized}. Any thread. */
+    CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
+        return isSynchronized()
+                ? CompletableFuture.completedFuture(true)
+                : submit(limit, request -> await(request, timeoutMillis));
+    }
+
+    private boolean isSynchronized() {
+        return parts.get().phase() == SyncView.Phase.SYNCHRONIZED;
+    }
+
+    private void await(LoopCall<Boolean> request, long timeoutMillis) {
+        if (isSynchronized()) {
+            request.complete(true);
+            return;
+        }
+        waiting.add(request);
+        if (timeoutMillis > 0) {
+            loop.schedule(
+                    () -> {
+                        waiting.remove(request);
+                        request.complete(false);
+                    },
+                    timeoutMillis);
+        }
+    }
+
+    /**
+     * Hands the durable state over, and blocks until that is done. Not on the loop; the node must have left.
+     *
+     * @param before run on the loop first, to apply the writes that were accepted
+     */
+    void handOver(Duration timeout, Runnable before, NodeRuntime runtime) {
+        CompletableFuture<Void> ended = submit(stops, request -> {
+            handOver = request;
+            before.run();
+            machine.accept(new NodeInput.HandOver(timeout.toMillis()));
+        });
+        try {
+            runtime.await(ended, timeout.plusMillis(NodeEngine.GRACE_MILLIS));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            log.onHandOverAbandoned(e);
+        } catch (ExecutionException | TimeoutException e) {
+            log.onHandOverAbandoned(e);
+        }
+    }
+
+    private <T> CompletableFuture<T> submit(InFlightLimit of, Consumer<LoopCall<T>> begin) {
+        return requests.submit(
+                of,
+                0,
+                LoopCall.Task.of(
+                        begin,
+                        full -> new IllegalStateException(self + " cannot wait: " + full),
+                        () -> new IllegalStateException(self + " stopped")));
+    }
+
+    void apply(NodeOutput output) {
+        if (output instanceof NodeOutput.OfSync of) {
+            apply(of.part(), of.output());
+        } else if (output instanceof NodeOutput.HandedOver result) {
+            log.onHandedOver(result);
+            if (handOver != null) {
+                handOver.complete(null);
+            }
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the part is told of the result
+    private void apply(String part, SyncOutput output) {
+        if (output instanceof SyncOutput.AwaitDisk request) {
+            store.stored(part).whenComplete((done, failure) -> {
+                NodeInput response = new NodeInput.OfSync(part, new SyncInput.DiskFlushed(request, failure == null));
+                requests.post(() -> machine.accept(response));
+            });
+        } else if (output instanceof SyncOutput.SetAside aside) {
+            store.setAside(part, aside.entries());
+        } else if (output instanceof SyncOutput.Report report) {
+            log.report(part, report.notice());
+            if (isSynchronized()) {
+                waiting.forEach(request -> request.complete(true));
+                waiting.clear();
+            }
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.barrel.p2p.internal.runtime.engine;
+
+import io.barrel.p2p.internal.base.clock.HumanDuration;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Logs what happens to the synchronization and the hand-over of a node. On the loop, unless noted. */
+final class SyncLog {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.SyncLog");
+
+    private final NodeId self;
+    private final Loop loop;
+    private final Supplier<DurableStates> parts;
+    private final long startedAt;
+    private SyncView.Phase phase = SyncView.Phase.WAITING;
+
+    /** Whether reaching the synchronized state is still to be logged. */
+    private boolean syncPending = true;
+
+    SyncLog(NodeId self, Loop loop, Supplier<DurableStates> parts) {
+        this.self = self;
+        this.loop = loop;
+        this.parts = parts;
+        this.startedAt = loop.now();
+    }
+
+    void report(String part, SyncNotice notice) {
+        if (notice instanceof SyncNotice.Changed) {
+            onChanged(parts.get());
+        } else if (notice instanceof SyncNotice.TimedOut timedOut) {
+            onTimedOut(DurableStates.noun(part), timedOut);
+        } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .addKeyValue("peer", foreign.peer())
+                    .log(
+                            "The {} of {} ({} entries) and those of this node ({} entries) come from different clusters,"
+                                    + " and are merged. If these are different environments, such as staging and"
+                                    + " production, give each its own cluster-name and cookie",
+                            DurableStates.noun(part),
+                            foreign.peer(),
+                            foreign.theirEntries(),
+                            foreign.entries());
+        } else {
+            throw new UnhandledCaseException(notice);
+        }
+    }
+
+    private void onChanged(DurableStates now) {
+        SyncView.Phase before = phase;
+        phase = now.phase();
+        if (phase == SyncView.Phase.FULL && before != phase) {
+            syncPending = true;
+            log.atError().addKeyValue("node", self).log("Not synchronized, with {}. {}", now.counts(), now.tooLarge());
+        } else if (phase == SyncView.Phase.SYNCHRONIZED && syncPending) {
+            syncPending = false;
+            log.atLevel(now.sum(SyncView::entries) == 0 ? Level.DEBUG : Level.INFO)
+                    .addKeyValue("node", self)
+                    .log("Synchronized {} after the start: {}", HumanDuration.of(loop.now() - startedAt), now.counts());
+        }
+    }
+
+    private void onTimedOut(String what, SyncNotice.TimedOut timedOut) {
+        if (timedOut.offered() == 0) {
+            log.atLevel(timedOut.entries() == 0 ? Level.DEBUG : Level.WARN)
+                    .addKeyValue("node", self)
+                    .log(
+                            "No other node has answered for {}: this one goes on with its own {} entries of {}, which"
+                                    + " lack what other nodes have changed meanwhile",
+                            HumanDuration.of(timedOut.millis()),
+                            timedOut.entries(),
+                            what);
+            return;
+        }
+        log.atWarn()
+                .addKeyValue("node", self)
+                .log(
+                        "The node from which this one was copying {} entries of {} is gone, and no other has answered for"
+                                + " {}. This node goes on with {}; the rest follows if a node that has it comes back",
+                        timedOut.offered(),
+                        what,
+                        HumanDuration.of(timedOut.millis()),
+                        parts.get().counts());
+    }
+
+    void onHandedOver(NodeOutput.HandedOver result) {
+        String counts = parts.get().counts();
+        switch (result.outcome()) {
+            case EMPTY -> log.atDebug().addKeyValue("node", self).log("There is nothing to hand over");
+            case TAKEN ->
+                log.atInfo()
+                        .addKeyValue("node", self)
+                        .addKeyValue("peer", result.taker())
+                        .log("Handed over to {}: {}", result.taker(), counts);
+            case NOBODY_STAYS ->
+                log.atInfo()
+                        .addKeyValue("node", self)
+                        .log("No other node stays: {} are kept in data directories only", counts);
+            case REFUSED -> failed("the members that stay have no room, or cannot write to their disks", counts);
+            case UNREACHABLE -> failed("no member that stays could be reached", counts);
+            case TIMED_OUT -> failed("time ran out", counts);
+        }
+    }
+
+    /** Warns that the wait for the hand-over timed out, failed or was interrupted. Any thread. */
+    void onHandOverAbandoned(Exception cause) {
+        DurableStates held = parts.get();
+        if (held.sum(SyncView::entries) > 0) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .log("Stopping before the hand-over of {} has ended ({})", held.counts(), cause.toString());
+        }
+    }
+
+    private void failed(String reason, String counts) {
+        log.atWarn()
+                .addKeyValue("node", self)
+                .log(
+                        "Stopping without a hand-over, because {}. This node may have the only copy of some of its {}:"
+                                + " keep its data directory, and start a node with it",
+                        reason,
+                        counts);
+    }
+}

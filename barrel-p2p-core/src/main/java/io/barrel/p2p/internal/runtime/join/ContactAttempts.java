@@ -1,0 +1,123 @@
+package io.barrel.p2p.internal.runtime.join;
+
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.wire.AuthFailure;
+import io.barrel.p2p.wire.Peer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The results so far of the contacts that one search tries. Contacts that failed for the same reason are listed
+ * together; beyond {@link #MAX_LISTED} contacts for a reason, or {@link #MAX_LISTED} reasons, the others are only counted. On the
+ * loop.
+ */
+final class ContactAttempts {
+
+    /** How many reasons are kept, and how many contacts of each. */
+    static final int MAX_LISTED = 8;
+
+    private final Map<String, FailureGroup> failures = new LinkedHashMap<>();
+    private final Map<String, String> lookups = new LinkedHashMap<>();
+    private int known;
+    private int refused;
+    private int others;
+
+    /** Contacts that failed for one reason. */
+    private static final class FailureGroup {
+        private final List<String> contacts = new ArrayList<>();
+        private int others;
+
+        void add(Contact contact) {
+            if (contacts.size() < MAX_LISTED) {
+                contacts.add(contact.toString());
+            } else {
+                others++;
+            }
+        }
+
+        @Override
+        public String toString() {
+            return String.join(", ", contacts) + (others == 0 ? "" : " and " + others + " more");
+        }
+    }
+
+    /** There is one more contact to try. */
+    void found() {
+        known++;
+    }
+
+    void failed(Contact contact, DialFailure failure) {
+        if (failure.authentication() == AuthFailure.SELF) {
+            // It turned out not to be a contact to try.
+            known--;
+            return;
+        }
+        if (failure.responded()) {
+            refused++;
+        }
+        if (failures.size() < MAX_LISTED || failures.containsKey(failure.detail())) {
+            failures.computeIfAbsent(failure.detail(), reason -> new FailureGroup())
+                    .add(contact);
+        } else {
+            others++;
+        }
+    }
+
+    /** A contact answered and is linked: if this node has not joined yet, that contact has not accepted it. */
+    void reached(Peer contact) {
+        failures.computeIfAbsent("it is linked, but has not accepted this node yet", reason -> new FailureGroup())
+                .add(new Contact(contact.node(), contact.address()));
+    }
+
+    /** The look-up failed for discovery as a whole, or for one backend. */
+    void lookupFailed(String what, String reason) {
+        if (lookups.size() < MAX_LISTED) {
+            lookups.put(what, reason);
+        }
+    }
+
+    /** How many contacts there are to try; this node itself and skipped contacts are not counted. */
+    int known() {
+        return known;
+    }
+
+    /** How many contacts answered, and refused this node or were refused by it. */
+    int refused() {
+        return refused;
+    }
+
+    /** Whether there was no contact to try, and no look-up failed. */
+    boolean isEmpty() {
+        return known == 0 && lookups.isEmpty();
+    }
+
+    /**
+     * Which contacts were tried and why each failed, as {@code contact, contact: reason; contact: reason}; empty if
+     * none was.
+     */
+    String summary() {
+        List<String> parts = new ArrayList<>();
+        failures.forEach((reason, contacts) -> parts.add(contacts + ": " + reason));
+        if (others > 0) {
+            parts.add(others + " more failed for other reasons");
+        }
+        lookups.forEach((what, reason) -> parts.add(what + ": " + reason));
+        return String.join("; ", parts);
+    }
+
+    /** An immutable snapshot of these results. */
+    ContactResults snapshot() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        failures.forEach((reason, group) -> group.contacts.forEach(contact -> reasons.put(contact, reason)));
+        Map<String, String> first = reasons.entrySet().stream()
+                .limit(MAX_LISTED)
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, LinkedHashMap::new));
+        first.putAll(lookups);
+        return new ContactResults(known, refused, first);
+    }
+}

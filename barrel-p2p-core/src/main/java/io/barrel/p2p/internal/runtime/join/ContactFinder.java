@@ -1,0 +1,316 @@
+package io.barrel.p2p.internal.runtime.join;
+
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.internal.io.link.DialRequest;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.wire.AuthFailure;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks up contacts (seed nodes) off the loop, and dials them as they become known until one responds. Confined to
+ * the loop, except for the look-up.
+ */
+public final class ContactFinder {
+
+    /** How long the sources may take. */
+    private static final long LOOKUP_TIMEOUT = 10_000;
+
+    /** When a source that has not answered is interrupted, so that the next ones can be asked. */
+    private static final long LOOKUP_INTERRUPT_AFTER = 8_000;
+
+    /** If a contact has not answered after this time, the next one is dialled too; as in RFC 8305, section 5. */
+    private static final long STAGGER = 250;
+
+    /**
+     * When the contacts tried first count as silent, and the others are tried faster: several at once, after shorter
+     * pauses.
+     */
+    private static final long BURST_AFTER = 1_000;
+
+    private static final int BURST = 10;
+    private static final long BURST_STAGGER = 50;
+
+    private static final long DIAL_TIMEOUT = 3_000;
+
+    /** As many as start within one dial timeout. */
+    private static final int MAX_IN_FLIGHT = (int) (BURST * DIAL_TIMEOUT / BURST_STAGGER);
+
+    private static final long SKIP_SELF_MILLIS = 300_000;
+    private static final int MAX_SELF_ADDRESSES = 64;
+    private static final int MAX_REACHED_ADDRESSES = 1_024;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.ContactFinder");
+
+    private final Supplier<Peer> self;
+    private final Loop loop;
+    private final ExecutorService worker;
+    private final Consumer<DialRequest> dialler;
+    private final Function<NodeId, Optional<Peer>> linked;
+    private final Map<DialRequest, Search> searches = new HashMap<>();
+    private final Map<PeerAddress, Long> selfAddresses = new LinkedHashMap<>();
+    private final Set<PeerAddress> reachedAddresses = new LinkedHashSet<>();
+
+    /** Where contacts come from; may block. */
+    public interface Source {
+
+        /**
+         * Looks for contacts.
+         *
+         * @param found receives each as soon as it is known
+         * @return why some sources failed, by their names
+         */
+        Map<String, String> contacts(Consumer<Contact> found) throws IOException;
+    }
+
+    /** How a search ended. */
+    interface Outcome {
+
+        /** A contact answered and is linked. */
+        void onReached(Peer contact);
+
+        /** None answered, or there was none. */
+        void onExhausted(ContactAttempts attempts);
+    }
+
+    /**
+     * A finder.
+     *
+     * @param self this node, with its current address
+     * @param dialler starts a dial, whose result is passed to {@link #linkUp} or {@link #dialFailed}
+     * @param linked the peer of that name if a link to it is up
+     */
+    public ContactFinder(
+            Supplier<Peer> self,
+            Loop loop,
+            ExecutorService worker,
+            Consumer<DialRequest> dialler,
+            Function<NodeId, Optional<Peer>> linked) {
+        this.self = self;
+        this.loop = loop;
+        this.worker = worker;
+        this.dialler = dialler;
+        this.linked = linked;
+    }
+
+    /**
+     * Looks for a contact that is not to be skipped; the outcome is reported once, on the loop, never within this call.
+     *
+     * @return the results of the contacts so far
+     */
+    ContactAttempts find(Source source, Predicate<Contact> skip, Outcome outcome) {
+        Search search = new Search(skip, outcome);
+        try {
+            Future<?> task = worker.submit(() -> lookUp(source, search));
+            loop.schedule(() -> task.cancel(true), LOOKUP_INTERRUPT_AFTER);
+            loop.schedule(
+                    () -> search.onLookupDone(Map.of("discovery", "it took longer than " + LOOKUP_TIMEOUT + " ms")),
+                    LOOKUP_TIMEOUT);
+        } catch (RejectedExecutionException e) {
+            loop.execute(
+                    () -> search.onLookupDone(Map.of("discovery", "too many look-ups are waiting, or the node stops")));
+        }
+        return search.attempts;
+    }
+
+    /** On the worker. */
+    private void lookUp(Source source, Search search) {
+        try {
+            Map<String, String> failures = source.contacts(contact -> runOnLoop(() -> search.add(contact)));
+            runOnLoop(() -> search.onLookupDone(failures));
+        } catch (IOException | RuntimeException e) {
+            log.atWarn().addKeyValue("node", self.get().node()).setCause(e).log("Looking for contacts failed");
+            runOnLoop(() -> search.onLookupDone(Map.of("discovery", String.valueOf(e.getMessage()))));
+        } catch (LinkageError e) {
+            // The future of this task would keep it.
+            loop.fail(e);
+        }
+    }
+
+    private void runOnLoop(Runnable event) {
+        try {
+            loop.execute(event);
+        } catch (RejectedExecutionException e) {
+            log.atDebug().addKeyValue("node", self.get().node()).log("Contacts are not needed: the node stops");
+        }
+    }
+
+    /**
+     * Whether a search has ended with a contact there before; the last 1,024 are remembered. One that responds after
+     * another was not joined through, and may be in another network partition.
+     */
+    boolean hasReached(PeerAddress address) {
+        return reachedAddresses.contains(address);
+    }
+
+    /** A link came up; does nothing unless one of the searches dialled it. */
+    void linkUp(Link link, DialRequest dial) {
+        Search search = searches.remove(dial);
+        if (search != null) {
+            search.reached(dial.address(), new Peer(link.peer(), link.session().address()));
+        }
+    }
+
+    /** A dial failed; does nothing unless one of the searches started it. */
+    void dialFailed(DialRequest dial, DialFailure failure) {
+        Search search = searches.remove(dial);
+        if (search == null) {
+            return;
+        }
+        if (failure.authentication() == AuthFailure.SELF) {
+            rememberSelf(dial.address());
+        }
+        search.failed(dial, failure);
+    }
+
+    private void rememberReached(PeerAddress address) {
+        reachedAddresses.add(address);
+        if (reachedAddresses.size() > MAX_REACHED_ADDRESSES) {
+            reachedAddresses.remove(reachedAddresses.iterator().next());
+        }
+    }
+
+    private void rememberSelf(PeerAddress address) {
+        if (selfAddresses.size() >= MAX_SELF_ADDRESSES) {
+            selfAddresses.remove(selfAddresses.keySet().iterator().next());
+        }
+        selfAddresses.put(address, loop.now() + SKIP_SELF_MILLIS);
+    }
+
+    private boolean isSelf(Contact contact) {
+        Peer local = self.get();
+        if (local.node().equals(contact.node()) || local.address().equals(contact.address())) {
+            return true;
+        }
+        Long until = selfAddresses.get(contact.address());
+        return until != null && until - loop.now() > 0;
+    }
+
+    /** One search, while contacts become known and after. */
+    private final class Search {
+
+        private final ContactAttempts attempts = new ContactAttempts();
+        private final Predicate<Contact> skip;
+        private final Outcome outcome;
+        private final Deque<Contact> remaining = new ArrayDeque<>();
+        private final Map<DialRequest, Contact> inFlight = new HashMap<>();
+        private boolean lookupDone;
+        private boolean done;
+        private long firstDial = -1;
+        /** Whether the next contact must wait for the stagger delay. */
+        private boolean staggering;
+
+        Search(Predicate<Contact> skip, Outcome outcome) {
+            this.skip = skip;
+            this.outcome = outcome;
+        }
+
+        void add(Contact contact) {
+            if (done || lookupDone || isSelf(contact) || skip.test(contact)) {
+                return;
+            }
+            attempts.found();
+            remaining.add(contact);
+            if (!staggering) {
+                next();
+            }
+        }
+
+        /** There are no further contacts. */
+        void onLookupDone(Map<String, String> failures) {
+            if (!lookupDone) {
+                lookupDone = true;
+                failures.forEach(attempts::lookupFailed);
+                endIfExhausted();
+            }
+        }
+
+        private void next() {
+            boolean silent = firstDial >= 0 && loop.now() - firstDial >= BURST_AFTER;
+            dial(silent ? BURST : 1);
+            staggering = !done;
+            if (staggering) {
+                loop.schedule(this::onStaggerElapsed, silent ? BURST_STAGGER : STAGGER);
+            }
+            endIfExhausted();
+        }
+
+        private void onStaggerElapsed() {
+            staggering = false;
+            if (!remaining.isEmpty()) {
+                next();
+            }
+        }
+
+        private void dial(int max) {
+            for (int i = 0; i < max && !done && !remaining.isEmpty() && inFlight.size() < MAX_IN_FLIGHT; i++) {
+                dial(remaining.remove());
+            }
+        }
+
+        private void dial(Contact contact) {
+            NodeId node = contact.node();
+            Optional<Peer> peer = node == null ? Optional.empty() : linked.apply(node);
+            if (peer.isPresent()) {
+                reached(contact.address(), peer.get());
+                return;
+            }
+            if (firstDial < 0) {
+                firstDial = loop.now();
+            }
+            DialRequest dial = new DialRequest(contact.address(), node, 0, false, DIAL_TIMEOUT);
+            inFlight.put(dial, contact);
+            searches.put(dial, this);
+            dialler.accept(dial);
+        }
+
+        void reached(PeerAddress at, Peer contact) {
+            if (!done) {
+                done = true;
+                rememberReached(at);
+                attempts.reached(contact);
+                outcome.onReached(contact);
+            }
+        }
+
+        void failed(DialRequest dial, DialFailure why) {
+            Contact contact = inFlight.remove(dial);
+            if (contact != null) {
+                attempts.failed(contact, why);
+            }
+            log.atDebug()
+                    .addKeyValue("node", self.get().node())
+                    .log("Contact not reached: {} failed: {}", dial, why.detail());
+            dial(1);
+            endIfExhausted();
+        }
+
+        private void endIfExhausted() {
+            if (!done && lookupDone && remaining.isEmpty() && inFlight.isEmpty()) {
+                done = true;
+                outcome.onExhausted(attempts);
+            }
+        }
+    }
+}

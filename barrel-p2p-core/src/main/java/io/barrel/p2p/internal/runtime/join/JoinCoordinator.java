@@ -1,0 +1,273 @@
+package io.barrel.p2p.internal.runtime.join;
+
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.internal.io.link.DialRequest;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.membership.Views;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds a contact (seed node) to join through, and passes it to the membership machine. Confined to the loop. */
+public final class JoinCoordinator {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.OverlayContacts");
+
+    private final NodeId self;
+    private final ContactFinder.Source source;
+    private final ContactFinder finder;
+    private final PendingJoins joins;
+    private final HyParView membership;
+    private final Roster roster;
+    private final Consumer<MembershipInput> feed;
+    private final ExhaustionListener exhausted;
+    private final JoinProgressLog report;
+    private int known = -1;
+    /** The results of the contacts that are being tried now, and of those tried before. */
+    private ContactAttempts current = new ContactAttempts();
+
+    private ContactAttempts last = current;
+    private volatile ContactResults attempts = ContactResults.NONE;
+    /** The results of the search that keeps a node with neighbours from its first synchronization. */
+    private volatile ContactResults outnumbering = ContactResults.NONE;
+
+    /** Notified when a search has reached no contact. */
+    @FunctionalInterface
+    public interface ExhaustionListener {
+
+        /**
+         * All contacts were tried.
+         *
+         * @param none whether there was none at all
+         * @param refused whether one has refused this node, or was refused by it
+         * @param outnumbered whether this node has neighbours, and at least as many have done so as it knows living members
+         */
+        void onExhausted(boolean none, boolean refused, boolean outnumbered);
+    }
+
+    /**
+     * Looks for no contact yet.
+     *
+     * @param source where contacts come from
+     * @param adviceWhenAlone what to log if the source has no contact at all
+     * @param membership only read here
+     * @param feed passes inputs to membership, on the loop
+     * @param exhausted notified when all contacts have failed
+     */
+    public JoinCoordinator(
+            NodeId self,
+            Loop loop,
+            ContactFinder.Source source,
+            String adviceWhenAlone,
+            ContactFinder finder,
+            HyParView membership,
+            Roster roster,
+            Consumer<MembershipInput> feed,
+            ExhaustionListener exhausted) {
+        this.exhausted = exhausted;
+        this.self = self;
+        this.source = source;
+        this.finder = finder;
+        this.joins = new PendingJoins(loop);
+        this.membership = membership;
+        this.roster = roster;
+        this.feed = feed;
+        this.report = new JoinProgressLog(self, loop, () -> last.isEmpty() ? current : last, adviceWhenAlone);
+    }
+
+    /**
+     * The state of the node has changed.
+     *
+     * @param seeking whether it has no neighbour and looks for one
+     * @param peersLeft whether its last neighbours have left gracefully
+     * @param active whether a node is an active peer
+     * @param views its views, for those whose joins have succeeded
+     */
+    public void onStateChange(boolean seeking, boolean peersLeft, Predicate<NodeId> active, Supplier<Views> views) {
+        joins.completeAccepted(active, views);
+        report.onStateChange(seeking, peersLeft);
+        if (!seeking) {
+            attempts = ContactResults.NONE;
+        }
+    }
+
+    /** The results of the contacts tried last. Any thread. */
+    public ContactResults attempts() {
+        ContactResults tried = attempts;
+        return tried.equals(ContactResults.NONE) ? outnumbering : tried;
+    }
+
+    /** The synchronization of the node has changed, so the refusals that were in its way are out of date. */
+    public void onSyncChanged() {
+        outnumbering = ContactResults.NONE;
+    }
+
+    /** How many contacts there were to try when last asked; negative before that. */
+    public int known() {
+        return known;
+    }
+
+    /** A contact does not accept this node. */
+    public void onRefused(NodeId contact) {
+        joins.onRefused(contact);
+    }
+
+    /** The link to a node ended. */
+    public void onLinkLost(NodeId node) {
+        joins.onLinkLost(node);
+    }
+
+    /** A link came up that this node dialled. */
+    public void linkUp(Link link, DialRequest dial) {
+        finder.linkUp(link, dial);
+    }
+
+    /** A dial has failed. */
+    public void dialFailed(DialRequest dial, DialFailure failure) {
+        finder.dialFailed(dial, failure);
+    }
+
+    /** Joins through the first contact of a source that answers. */
+    public void join(ContactFinder.Source source, String described, LoopCall<Views> join) {
+        finder.find(source, contact -> false, new ContactFinder.Outcome() {
+            @Override
+            public void onReached(Peer contact) {
+                joins.add(contact.node(), join);
+                feed.accept(new MembershipInput.ContactReached(contact));
+            }
+
+            @Override
+            public void onExhausted(ContactAttempts attempts) {
+                join.fail(PendingJoins.notReached(described, attempts.summary()));
+            }
+        });
+    }
+
+    /** Looks for a contact that is not an active peer, and joins through it. */
+    public void seek() {
+        current = finder.find(source, contact -> matches(contact, membership::isActive), new ContactFinder.Outcome() {
+            @Override
+            public void onReached(Peer contact) {
+                recordAttempts(current);
+                feed.accept(new MembershipInput.ContactReached(contact));
+            }
+
+            @Override
+            public void onExhausted(ContactAttempts tried) {
+                known = tried.known();
+                recordAttempts(tried);
+                feed.accept(new MembershipInput.NoContact());
+                exhausted.onExhausted(tried.isEmpty(), tried.refused() > 0, isOutnumbered(tried));
+            }
+        });
+    }
+
+    private void recordAttempts(ContactAttempts tried) {
+        last = tried;
+        if (membership.activeCount() == 0) {
+            attempts = tried.snapshot();
+        }
+    }
+
+    private boolean isOutnumbered(ContactAttempts tried) {
+        return membership.activeCount() > 0 && tried.refused() >= Math.max(2, roster.count(MemberStatus.ALIVE));
+    }
+
+    /**
+     * Tries a contact that was never reached and is not a member, because it may be in another network partition.
+     *
+     * @param beforeSync whether the first synchronization waits for the result
+     */
+    public void seekUnknownContact(boolean beforeSync) {
+        Set<NodeId> names = new HashSet<>();
+        Set<PeerAddress> addresses = new HashSet<>();
+        for (Member member : roster.members()) {
+            if (member.status() == MemberStatus.ALIVE) {
+                names.add(member.node());
+                addresses.add(member.address());
+            }
+        }
+        Predicate<Contact> met = contact -> finder.hasReached(contact.address())
+                || addresses.contains(contact.address())
+                || matches(contact, node -> names.contains(node) || membership.knows(node));
+        finder.find(source, met, new ContactFinder.Outcome() {
+            @Override
+            public void onReached(Peer contact) {
+                feed.accept(new MembershipInput.ContactReached(contact));
+            }
+
+            @Override
+            public void onExhausted(ContactAttempts attempts) {
+                log.atDebug()
+                        .addKeyValue("node", self)
+                        .log("No contact that was not met before, of {} to try", attempts.known());
+                boolean outnumbered = isOutnumbered(attempts);
+                if (beforeSync) {
+                    outnumbering = outnumbered ? attempts.snapshot() : ContactResults.NONE;
+                }
+                exhausted.onExhausted(false, attempts.refused() > 0, outnumbered);
+            }
+        });
+    }
+
+    /** Links to the first contact that answers and is none of these, without joining. Reports null if there is none. */
+    public void reach(List<Peer> except, Consumer<@Nullable Peer> reached) {
+        Predicate<Contact> skipped = contact -> except.stream()
+                .anyMatch(peer ->
+                        peer.address().equals(contact.address()) || peer.node().equals(contact.node()));
+        finder.find(source, skipped, new ContactFinder.Outcome() {
+            @Override
+            public void onReached(Peer contact) {
+                reached.accept(contact);
+            }
+
+            @Override
+            public void onExhausted(ContactAttempts attempts) {
+                reached.accept(null);
+            }
+        });
+    }
+
+    /** Dials a contact that may be gone and reports whether it answered; joins through it if it did. */
+    public void probe(Contact contact, Consumer<Boolean> responded) {
+        ContactFinder.Source source = found -> {
+            found.accept(contact);
+            return Map.of();
+        };
+        finder.find(source, any -> false, new ContactFinder.Outcome() {
+            @Override
+            public void onReached(Peer peer) {
+                feed.accept(new MembershipInput.ContactReached(peer));
+                responded.accept(true);
+            }
+
+            @Override
+            public void onExhausted(ContactAttempts attempts) {
+                responded.accept(attempts.refused() > 0);
+            }
+        });
+    }
+
+    private static boolean matches(Contact contact, Predicate<NodeId> known) {
+        @Nullable NodeId node = contact.node();
+        return node != null && known.test(node);
+    }
+}

@@ -1,0 +1,116 @@
+package io.barrel.p2p.internal.runtime.link;
+
+import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.LinkTable;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+
+/**
+ * Closes idle links: to peers outside the active view, with nothing in flight, and older than a minimum age. The next
+ * message opens another. On the loop.
+ */
+public final class ChannelGc {
+
+    private static final long SILENCE_CHECK_PERIOD = 1_000;
+
+    /**
+     * How long a peer with unacknowledged data may be silent, in milliseconds: enough for QUIC to retransmit the
+     * message a few times.
+     */
+    private static final long MAX_SILENCE = 5_000;
+
+    private final long sweepMillis;
+    private final long minAgeMillis;
+    private final LinkTable links;
+    private final Loop loop;
+    private final Predicate<NodeId> needed;
+    private final Predicate<NodeId> hasUnacked;
+    private final LongAdder reaped;
+    private Map<Link, Long> upSince = new HashMap<>();
+    private Map<Link, Long> unackedSince = new HashMap<>();
+
+    /**
+     * Does nothing before {@link #start}.
+     *
+     * @param sweepPeriod how often it scans for them
+     * @param minAge how long a link must have been up
+     * @param needed whether a peer is active, or something is in flight with it
+     * @param hasUnacked whether a peer has unacknowledged data
+     * @param reaped counts the links that were closed
+     */
+    public ChannelGc(
+            Duration sweepPeriod,
+            Duration minAge,
+            LinkTable links,
+            Loop loop,
+            Predicate<NodeId> needed,
+            Predicate<NodeId> hasUnacked,
+            LongAdder reaped) {
+        this.sweepMillis = sweepPeriod.toMillis();
+        this.minAgeMillis = minAge.toMillis();
+        this.links = links;
+        this.loop = loop;
+        this.needed = needed;
+        this.hasUnacked = hasUnacked;
+        this.reaped = reaped;
+    }
+
+    /** Starts the periodic scans. */
+    public void start() {
+        loop.schedule(this::sweep, sweepMillis);
+        loop.schedule(this::checkSilence, SILENCE_CHECK_PERIOD);
+    }
+
+    /**
+     * Closes the link to a silent peer with unacknowledged data, so that another one is tried; QUIC itself may take
+     * half a minute to notice that the peer is gone.
+     */
+    private void checkSilence() {
+        Map<Link, Long> stillUp = new HashMap<>();
+        Map<Link, Long> stillUnacked = new HashMap<>();
+        for (Link link : links.links()) {
+            stillUp.put(link, upSince.getOrDefault(link, loop.now()));
+            if (hasUnacked.test(link.peer())) {
+                stillUnacked.put(link, unackedSince.getOrDefault(link, loop.now()));
+            }
+        }
+        upSince = stillUp;
+        unackedSince = stillUnacked;
+        unackedSince.forEach((link, since) -> {
+            // What was unacknowledged 5 s ago still is: nothing has come since. It may have been so for longer, as
+            // while a stream is busy.
+            if (loop.now() - since >= MAX_SILENCE && link.silenceMillis() >= MAX_SILENCE) {
+                link.close(CloseReason.IDLE);
+            }
+        });
+        loop.schedule(this::checkSilence, SILENCE_CHECK_PERIOD);
+    }
+
+    /**
+     * Closes a silent link to a member that is dead. Links to peers that are not neighbours are not watched, so it
+     * would stay open, and messages would wait on it in vain.
+     */
+    public void onMemberDead(NodeId node, long idleMillis) {
+        links.link(node)
+                .filter(link -> link.silenceMillis() > idleMillis)
+                .ifPresent(link -> link.close(CloseReason.IDLE));
+    }
+
+    private void sweep() {
+        // Not the wall clock, which may be set.
+        long upBefore = loop.now() - minAgeMillis;
+        for (Link link : links.links()) {
+            if (!needed.test(link.peer()) && upSince.getOrDefault(link, loop.now()) <= upBefore) {
+                reaped.increment();
+                link.close(CloseReason.IDLE);
+            }
+        }
+        loop.schedule(this::sweep, sweepMillis);
+    }
+}

@@ -1,0 +1,103 @@
+package io.barrel.p2p.internal.runtime.loop;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A future whose completion can be handed off to the thread that is blocked on it, provided the application has added
+ * no dependent stages. That saves waking an intermediate thread.
+ */
+public class HandoffFuture<T> extends CompletableFuture<T> {
+
+    @SuppressWarnings("rawtypes") // an updater knows no parameters
+    private static final AtomicReferenceFieldUpdater<HandoffFuture, @Nullable Object> WAITER =
+            AtomicReferenceFieldUpdater.newUpdater(HandoffFuture.class, Object.class, "waiting");
+
+    private final int internalStages;
+
+    /** The waiting thread, then the completion handed to it; null if none waits. */
+    private volatile @Nullable Object waiter;
+
+    /** Whether the stage that unparks the waiter on completion is registered. Only for that thread. */
+    private boolean wakeUpRegistered;
+
+    /**
+     * A future that is not complete.
+     *
+     * @param internalStages how many stages are added before the application gets it
+     */
+    public HandoffFuture(int internalStages) {
+        this.internalStages = internalStages;
+    }
+
+    /** Hands a completion to the waiting thread; false if none waits, or stages of the application would run on it. */
+    public final boolean tryHandOff(Runnable completion) {
+        Object current = waiter;
+        // One more stage wakes the thread.
+        if (current instanceof Thread thread
+                && getNumberOfDependents() <= internalStages + 1
+                && WAITER.compareAndSet(this, current, completion)) {
+            LockSupport.unpark(thread);
+            return true;
+        }
+        return false;
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+        await(Long.MAX_VALUE);
+        return super.get();
+    }
+
+    @Override
+    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+        long startNanos = System.nanoTime();
+        long nanos = unit.toNanos(timeout);
+        await(nanos);
+        return super.get(nanos - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public T join() {
+        await(Long.MAX_VALUE);
+        return super.join();
+    }
+
+    /**
+     * Waits for a completion and runs it. Returns without one on timeout or interrupt, or if another thread waits
+     * already. Fork-join workers wait in the usual way, so that their pool can compensate.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // it only wakes this thread
+    private void await(long nanos) {
+        Thread self = Thread.currentThread();
+        if (isDone() || self instanceof ForkJoinWorkerThread || !WAITER.compareAndSet(this, null, self)) {
+            return;
+        }
+        if (!wakeUpRegistered) {
+            wakeUpRegistered = true;
+            whenComplete((value, failure) -> {
+                if (waiter instanceof Thread thread) {
+                    LockSupport.unpark(thread);
+                }
+            });
+        }
+        long startNanos = System.nanoTime();
+        while (waiter == self && !isDone() && !self.isInterrupted()) {
+            long remaining = nanos - (System.nanoTime() - startNanos);
+            if (remaining <= 0) {
+                break;
+            }
+            LockSupport.parkNanos(this, remaining);
+        }
+        if (!WAITER.compareAndSet(this, self, null) && waiter instanceof Runnable completion) {
+            waiter = null;
+            completion.run();
+        }
+    }
+}

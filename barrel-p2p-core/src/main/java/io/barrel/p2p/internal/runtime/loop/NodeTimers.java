@@ -1,0 +1,74 @@
+package io.barrel.p2p.internal.runtime.loop;
+
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.ProtocolTimer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** The timers of a node on its loop. Setting a timer that is set replaces it. Confined to the loop. */
+public final class NodeTimers {
+
+    private final Loop loop;
+    private final Consumer<ProtocolTimer> onTimer;
+    private final Map<ProtocolTimer, Loop.Cancellable> tasks = new HashMap<>();
+
+    /** Creates it without timers. {@code onTimer} is called on the loop. */
+    public NodeTimers(Loop loop, Consumer<ProtocolTimer> onTimer) {
+        this.loop = loop;
+        this.onTimer = onTimer;
+    }
+
+    /** Sets a timer, or replaces it. */
+    public void schedule(ProtocolTimer timer, long delayMillis) {
+        Loop.Cancellable previous = tasks.put(timer, start(timer, delayMillis));
+        if (previous != null) {
+            previous.cancel();
+        }
+    }
+
+    private Loop.Cancellable start(ProtocolTimer timer, long delayMillis) {
+        if (delayMillis > 0) {
+            return loop.schedule(() -> fire(timer), delayMillis);
+        }
+        Immediate immediate = new Immediate(timer);
+        loop.execute(immediate);
+        return immediate;
+    }
+
+    /** A timer without a delay: fires when the loop has done what is waiting now. */
+    private final class Immediate implements Runnable, Loop.Cancellable {
+
+        private final ProtocolTimer timer;
+        private boolean cancelled;
+
+        Immediate(ProtocolTimer timer) {
+            this.timer = timer;
+        }
+
+        @Override
+        public void run() {
+            if (!cancelled) {
+                fire(timer);
+            }
+        }
+
+        @Override
+        public void cancel() {
+            cancelled = true;
+        }
+    }
+
+    /** Does nothing if the timer is not set. */
+    public void cancel(ProtocolTimer timer) {
+        Loop.Cancellable task = tasks.remove(timer);
+        if (task != null) {
+            task.cancel();
+        }
+    }
+
+    private void fire(ProtocolTimer timer) {
+        tasks.remove(timer);
+        onTimer.accept(timer);
+    }
+}

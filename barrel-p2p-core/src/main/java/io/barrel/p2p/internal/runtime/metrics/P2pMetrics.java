@@ -1,0 +1,340 @@
+package io.barrel.p2p.internal.runtime.metrics;
+
+import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.internal.io.keys.AuthStatistics;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
+import io.barrel.p2p.internal.runtime.metrics.NodeStatistics.MessageType;
+import io.barrel.p2p.membership.Views;
+import io.barrel.p2p.path.MigrationException;
+import io.barrel.p2p.security.AuthStatus;
+import io.barrel.p2p.transport.Connection;
+import io.barrel.p2p.transport.TransportStatistics;
+import io.barrel.p2p.wire.AuthFailure;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.BaseUnits;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+
+/** The meters of a node (docs/reference/metrics.md). Tags are bounded: never a peer, an address or a key. */
+public final class P2pMetrics implements MeterBinder {
+
+    private static final String PREFIX = "barrel.p2p.";
+
+    private final NodeStatistics statistics;
+    private final AuthStatistics authStatistics;
+    private final List<String> states;
+    private final Supplier<String> state;
+    private final Supplier<Views> views;
+    private final Supplier<List<Connection>> connections;
+    private final Supplier<TransportStatistics> transport;
+    private final Supplier<Optional<AuthStatus>> authentication;
+    private final Clock clock;
+
+    /**
+     * Meters that read their values when they are asked; the suppliers must not block.
+     *
+     * @param states the words for all states of a node
+     * @param state the word for its current state
+     */
+    public P2pMetrics(
+            NodeStatistics statistics,
+            AuthStatistics authStatistics,
+            List<String> states,
+            Supplier<String> state,
+            Supplier<Views> views,
+            Supplier<List<Connection>> connections,
+            Supplier<TransportStatistics> transport,
+            Supplier<Optional<AuthStatus>> authentication,
+            Clock clock) {
+        this.statistics = statistics;
+        this.authStatistics = authStatistics;
+        this.states = states;
+        this.state = state;
+        this.views = views;
+        this.connections = connections;
+        this.transport = transport;
+        this.authentication = authentication;
+        this.clock = clock;
+    }
+
+    @Override
+    public void bindTo(MeterRegistry registry) {
+        bindMembership(registry);
+        bindMessages(registry);
+        bindGossip(registry);
+        bindMessaging(registry);
+        bindRoster(registry);
+        bindAuthentication(registry);
+        bindTransport(registry);
+        bindPaths(registry);
+        statistics.streams.bindTo(registry);
+        bindMigrations(registry);
+        counter(registry, "events.dropped", statistics.eventsDropped, "Events lost because the queue was full");
+    }
+
+    private void bindMembership(MeterRegistry registry) {
+        for (String each : states) {
+            Gauge.builder(PREFIX + "node.state", state, now -> now.get().equals(each) ? 1 : 0)
+                    .description("1 for what the node is doing, 0 for the other states")
+                    .tag("state", each)
+                    .register(registry);
+        }
+        counter(registry, "hyparview.peer.up", statistics.peersUp, "Peers that entered the active view");
+        for (DownReason reason : DownReason.values()) {
+            counter(
+                    registry,
+                    "hyparview.peer.down",
+                    statistics.down(reason),
+                    "Peers that left the active view",
+                    "reason",
+                    reason.word());
+        }
+        counter(registry, "hyparview.joined", statistics.joined, "Times this node joined an overlay");
+        counter(registry, "hyparview.left", statistics.left, "Times this node left the overlay on request");
+        counter(registry, "hyparview.shuffle", statistics.shuffles, "Shuffle periods that passed");
+        counter(registry, "hyparview.pending.timeout", statistics.pendingTimeouts, "Proposals not answered in time");
+        view(registry, "active", now -> now.active().size());
+        view(registry, "passive", now -> now.passive().size());
+    }
+
+    private void view(MeterRegistry registry, String view, ToDoubleFunction<Views> size) {
+        Gauge.builder(PREFIX + "hyparview.view", views, source -> size.applyAsDouble(source.get()))
+                .description("Peers in a view")
+                .tag("view", view)
+                .register(registry);
+    }
+
+    private void bindMessages(MeterRegistry registry) {
+        statistics.outcomes.forEach((type, outcomes) -> {
+            message(registry, type, "ok", outcomes.ok());
+            message(registry, type, "malformed", outcomes.malformed());
+            message(registry, type, "ignored", outcomes.ignored());
+        });
+    }
+
+    private static void message(MeterRegistry registry, MessageType type, String outcome, LongAdder count) {
+        counter(registry, "messages", count, "Frames received", "type", type.word(), "outcome", outcome);
+    }
+
+    private void bindGossip(MeterRegistry registry) {
+        counter(registry, "plumtree.gossip.sent", statistics.gossipSent, "Broadcasts sent in full to a peer");
+        counter(registry, "plumtree.gossip.received", statistics.gossipReceived, "Broadcasts received in full");
+        counter(
+                registry,
+                "plumtree.ihave.sent",
+                statistics.ihaveSent,
+                "Announcements sent, each of up to 256 broadcasts");
+        counter(registry, "plumtree.graft.sent", statistics.graftSent, "Peers asked for broadcasts in full");
+        counter(registry, "plumtree.prune.sent", statistics.pruneSent, "Peers asked for announcements only");
+        counter(registry, "plumtree.dropped", statistics.gossipDropped, "Broadcasts a subscriber was too slow for");
+    }
+
+    private static final String RELAYED = "Packets of links over other nodes that were sent on";
+
+    private void bindMessaging(MeterRegistry registry) {
+        counter(registry, "dist.gc.reap", statistics.channelsReaped, "Links closed because they were not needed");
+        counter(
+                registry,
+                "router.request.dropped",
+                statistics.routeRequestsDropped,
+                "Requests for routes that were dropped because too many were under way");
+        counter(
+                registry,
+                "service.proxy.cast.dropped",
+                statistics.castsDropped,
+                "Messages refused because too many were on their way to the same node over others");
+        counter(registry, "relay.packets", statistics.packetsRelayed, RELAYED, "outcome", "ok");
+        counter(registry, "relay.packets", statistics.packetsDropped, RELAYED, "outcome", "dropped");
+        statistics.requests.addListener(new RequestTimers(registry));
+    }
+
+    private void bindRoster(MeterRegistry registry) {
+        statistics.suspicions.forEach((reason, count) -> counter(
+                registry, "roster.suspicions", count, "Times a member became suspect", "reason", reason.word()));
+        for (ReplicaPolicy.Refusal refusal : ReplicaPolicy.Refusal.values()) {
+            counter(
+                    registry,
+                    "refused",
+                    statistics.refused(refusal),
+                    "News of other members that was refused",
+                    "refusal",
+                    refusal.word());
+        }
+    }
+
+    private void bindAuthentication(MeterRegistry registry) {
+        for (boolean incoming : new boolean[] {true, false}) {
+            for (boolean ok : new boolean[] {true, false}) {
+                FunctionCounter.builder(
+                                PREFIX + "dist.auth.attempts", authStatistics, counts -> attempts(counts, incoming, ok))
+                        .description("Handshakes ended")
+                        .tags("role", role(incoming), "outcome", outcome(ok))
+                        .register(registry);
+            }
+        }
+        for (AuthFailure failure : AuthFailure.values()) {
+            if (failure != AuthFailure.SELF) {
+                FunctionCounter.builder(
+                                PREFIX + "dist.auth.failures", authStatistics, counts -> counts.failures(failure))
+                        .description("Handshakes failed")
+                        .tag("reason", failure.word())
+                        .register(registry);
+            }
+        }
+        authStatistics.addListener(report -> record(registry, report));
+        Gauge.builder(PREFIX + "tls.certificate.expiry", authentication, this::secondsToExpiry)
+                .description("Time until the TLS certificate expires")
+                .baseUnit("seconds")
+                .register(registry);
+    }
+
+    private static void record(MeterRegistry registry, HandshakeReport report) {
+        if (report.isMisdirected()) {
+            return;
+        }
+        Timer.builder(PREFIX + "dist.auth.duration")
+                .description("Duration of handshakes, from the QUIC connection to their end")
+                .publishPercentileHistogram()
+                .tags("role", role(report.incoming()), "outcome", outcome(report.failure() == null))
+                .register(registry)
+                .record(Duration.ofNanos(report.durationNanos()));
+    }
+
+    private void bindTransport(MeterRegistry registry) {
+        bytes(registry, "transport.sent", "UDP payload sent", TransportStatistics::bytesSent);
+        bytes(registry, "transport.received", "UDP payload received", TransportStatistics::bytesReceived);
+        FunctionCounter.builder(
+                        PREFIX + "transport.cpu", transport, now -> now.get().loopNanos() / 1e9)
+                .description("Processor time of the network thread")
+                .baseUnit("seconds")
+                .register(registry);
+        connections(registry, "active", () -> count(true));
+        connections(registry, "idle", () -> count(false));
+        connections(registry, "pending", () -> transport.get().pendingHandshakes());
+        FunctionCounter.builder(
+                        PREFIX + "streams.preamble.dropped",
+                        transport,
+                        now -> now.get().preambleDropped())
+                .description("Streams refused for their preamble")
+                .register(registry);
+        FunctionCounter.builder(
+                        PREFIX + "transport.frames.malformed",
+                        transport,
+                        now -> now.get().framesMalformed())
+                .description("Invalid frames, refused together with their link")
+                .register(registry);
+        FunctionCounter.builder(
+                        PREFIX + "transport.handshakes.shed",
+                        transport,
+                        now -> now.get().handshakesShed())
+                .description("Inbound connections refused because too many were pending")
+                .register(registry);
+    }
+
+    private void bindPaths(MeterRegistry registry) {
+        roundTrip(registry, "nearest", times -> times[0]);
+        roundTrip(registry, "median", times -> times[times.length / 2]);
+        roundTrip(registry, "farthest", times -> times[times.length - 1]);
+        FunctionCounter.builder(
+                        PREFIX + "path.packets.sent",
+                        transport,
+                        now -> now.get().packetsSent())
+                .description("Packets sent on links")
+                .register(registry);
+        FunctionCounter.builder(
+                        PREFIX + "path.packets.lost",
+                        transport,
+                        now -> now.get().packetsLost())
+                .description("Packets of links that the peer did not confirm in time")
+                .register(registry);
+    }
+
+    private void bindMigrations(MeterRegistry registry) {
+        migrations(registry, "ok", statistics.linksMoved());
+        for (MigrationException.Reason reason : MigrationException.Reason.values()) {
+            migrations(registry, reason.word(), statistics.linksNotMoved(reason));
+        }
+    }
+
+    private static void migrations(MeterRegistry registry, String outcome, LongAdder count) {
+        counter(registry, "dist.migrate", count, "Attempts to move a link to another port", "outcome", outcome);
+    }
+
+    private void roundTrip(MeterRegistry registry, String path, ToLongFunction<long[]> choice) {
+        Gauge.builder(PREFIX + "path.rtt", connections, links -> {
+                    long[] nanos = links.get().stream()
+                            .mapToLong(link -> link.statistics().rttNanos())
+                            .filter(time -> time > 0)
+                            .sorted()
+                            .toArray();
+                    return nanos.length == 0 ? Double.NaN : choice.applyAsLong(nanos) / 1e9;
+                })
+                .description("Round-trip time to linked nodes")
+                .baseUnit("seconds")
+                .tag("path", path)
+                .register(registry);
+    }
+
+    private void bytes(
+            MeterRegistry registry, String name, String description, ToDoubleFunction<TransportStatistics> count) {
+        FunctionCounter.builder(PREFIX + name, transport, source -> count.applyAsDouble(source.get()))
+                .description(description)
+                .baseUnit(BaseUnits.BYTES)
+                .register(registry);
+    }
+
+    private static void connections(MeterRegistry registry, String state, Supplier<Number> count) {
+        Gauge.builder(PREFIX + "dist.connections", count)
+                .description("Connections to peers")
+                .tag("state", state)
+                .strongReference(true)
+                .register(registry);
+    }
+
+    private long count(boolean active) {
+        return connections.get().stream()
+                .filter(connection -> connection.active() == active)
+                .count();
+    }
+
+    private static void counter(
+            MeterRegistry registry, String name, LongAdder count, String description, String... tags) {
+        FunctionCounter.builder(PREFIX + name, count, LongAdder::doubleValue)
+                .description(description)
+                .tags(tags)
+                .register(registry);
+    }
+
+    private static double attempts(AuthStatistics counts, boolean incoming, boolean ok) {
+        AuthStatus.Attempts attempts = incoming ? counts.incoming() : counts.outgoing();
+        return ok ? attempts.ok() : attempts.fail();
+    }
+
+    private double secondsToExpiry(Supplier<Optional<AuthStatus>> authentication) {
+        return authentication
+                .get()
+                .map(status -> (double)
+                        Duration.between(clock.instant(), status.certificate().notAfter())
+                                .toSeconds())
+                .orElse(Double.NaN);
+    }
+
+    private static String role(boolean incoming) {
+        return incoming ? "server" : "client";
+    }
+
+    private static String outcome(boolean ok) {
+        return ok ? "ok" : "fail";
+    }
+}

@@ -1,0 +1,319 @@
+package io.barrel.p2p.internal.runtime.storage;
+
+import io.barrel.p2p.internal.base.error.LinkageProblem;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.io.storage.EntryStore;
+import io.barrel.p2p.internal.io.storage.StoredEntries;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
+import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.store.StoreException;
+import io.barrel.p2p.store.StoreException.Reason;
+import io.barrel.p2p.store.StoreStatus;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Writes changed entries to the store, with group commit. Changes that a caller waits for are written at once, or
+ * after the transaction in flight, so many writers share a transaction. Others linger for {@value #LINGER_MILLIS} ms,
+ * or until they reach a megabyte. The loop never waits for the disk. After a failure, it retries every second. On the
+ * loop, except {@link #stored} and {@link #close}.
+ */
+public final class StoreWriter {
+
+    /** How long changes are collected if nobody waits for them. */
+    static final long LINGER_MILLIS = 20;
+
+    /** With this many bytes, changes are written at once. */
+    static final long MAX_BATCH_BYTES = 1 << 20;
+
+    /** If more bytes than this wait for the disk, further callers are refused. Less on small heaps. */
+    private static final long MAX_PENDING_BYTES = 64 << 20;
+
+    /** The time between a failure and the next attempt. */
+    static final long RETRY_MILLIS = 1_000;
+
+    /**
+     * A write is acknowledged no sooner than this after it began. Timestamps have milliseconds, so what the caller
+     * then does on another node has a later one.
+     */
+    private static final long COMMIT_WAIT_MICROS = 1_000;
+
+    /** How many deferred changes go into a transaction that somebody waits for, and into any other. */
+    static final int DEFERRED_IF_AWAITED = 32;
+
+    static final int DEFERRED_OTHERWISE = 512;
+
+    /** How many entries are restored in one task of the loop. */
+    private static final int RESTORE_BATCH_SIZE = 512;
+
+    private static final int MAX_REQUESTS = 65_536;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.StoreWriter");
+
+    private final EntryStore store;
+    private final StoreStatus status;
+    private final ExecutorService disk;
+    private final Loop loop;
+    private final LoopCallQueue requests;
+    private final Consumer<NodeInput> machine;
+    private final long maxPendingBytes;
+    private final InFlightLimit limit = new InFlightLimit("changes to be written to disk", MAX_REQUESTS);
+    private WriteBatch pending = new WriteBatch();
+
+    /** Changes that only tidy up rows which are on disk. A sweep makes thousands at once, and no write is to wait for all. */
+    private final WriteBatch deferred = new WriteBatch();
+
+    private @Nullable WriteBatch inFlight;
+    private Loop.@Nullable Cancellable next;
+    private boolean failing;
+
+    /** How the attempt to write a batch has ended, and how much the store holds now. */
+    private record WriteResult(boolean lost, @Nullable StoreException failure, long entries, long bytes) {
+
+        static WriteResult of(StoreException failure) {
+            return new WriteResult(false, failure, 0, 0);
+        }
+    }
+
+    /**
+     * Creates it without changes.
+     *
+     * @param disk runs one task at a time; closed by {@link #close}
+     * @param machine takes inputs, on the loop
+     * @param memory how many bytes may wait for the disk at most
+     */
+    public StoreWriter(
+            EntryStore store,
+            StoreStatus status,
+            ExecutorService disk,
+            Loop loop,
+            LoopCallQueue requests,
+            Consumer<NodeInput> machine,
+            long memory) {
+        this.store = store;
+        this.status = status;
+        this.disk = disk;
+        this.loop = loop;
+        this.requests = requests;
+        this.machine = machine;
+        this.maxPendingBytes = Math.min(memory, MAX_PENDING_BYTES);
+    }
+
+    /** Restores the replicated states from disk, before any task that is submitted to the loop later. Any thread. */
+    public void restore(StoredEntries content) {
+        content.entries().forEach((part, entries) -> {
+            for (int from = 0; from < entries.size(); from += RESTORE_BATCH_SIZE) {
+                List<ReplicaEntry> portion = entries.subList(from, Math.min(entries.size(), from + RESTORE_BATCH_SIZE));
+                loop.execute(() -> machine.accept(new NodeInput.Restored(part, portion)));
+            }
+        });
+        if (content.damaged() != null) {
+            loop.execute(() -> machine.accept(new NodeInput.RewriteAll()));
+        }
+    }
+
+    /** An entry has changed. */
+    public void enqueue(NodeOutput.Keep change) {
+        boolean onDisk = deferred.removeKeyOf(change);
+        if (change.deferrable() && !pending.hasKeyOf(change)) {
+            deferred.add(change);
+        } else {
+            pending.add(onDisk ? new NodeOutput.Keep(change.part(), change.key(), change.entry()) : change);
+        }
+        scheduleWrite();
+    }
+
+    /** Writes entries to a separate file, before the changes that follow. */
+    public void setAside(String part, List<ReplicaEntry> entries) {
+        pending.toSetAside().add(new WriteBatch.SetAsideEntries(part, entries));
+        scheduleWrite();
+    }
+
+    /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitStored}. Any thread. */
+    public CompletableFuture<Void> stored(String part) {
+        return requests.submit(
+                limit,
+                0,
+                LoopCall.Task.of(
+                        request -> await(part, request),
+                        this::refused,
+                        () -> new IllegalStateException("this node stopped")));
+    }
+
+    private void await(String part, LoopCall<Void> request) {
+        if (pending.hasChangeOf(part)) {
+            if (pending.bytes() > maxPendingBytes) {
+                String heap = maxPendingBytes < MAX_PENDING_BYTES
+                        ? ", and a larger heap or memory.heap-percent allows more"
+                        : "";
+                request.fail(refused((maxPendingBytes >> 20) + " MiB wait already" + heap));
+            } else {
+                pending.add(request);
+                scheduleWrite();
+            }
+        } else if (inFlight != null && inFlight.hasChangeOf(part)) {
+            inFlight.add(request);
+        } else {
+            request.complete(null);
+        }
+    }
+
+    private StoreException refused(String limit) {
+        StoreException refusal = new StoreException(
+                Reason.BUSY,
+                "The disk does not keep up: " + limit + ". Write less at once, or give the node a faster disk.",
+                null);
+        status.onFailure(refusal);
+        return refusal;
+    }
+
+    private void scheduleWrite() {
+        if (inFlight != null || (pending.isEmpty() && deferred.isEmpty())) {
+            return;
+        }
+        if ((pending.isAwaited() || pending.bytes() >= MAX_BATCH_BYTES) && !failing) {
+            write();
+        } else if (next == null) {
+            next = loop.schedule(this::write, failing ? RETRY_MILLIS : LINGER_MILLIS);
+        }
+    }
+
+    private void write() {
+        if (next != null) {
+            next.cancel();
+            next = null;
+        }
+        if (!failing) {
+            deferred.moveTo(pending, pending.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE);
+        }
+        WriteBatch batch = pending;
+        long begun = loop.nowMicros();
+        try {
+            disk.execute(() -> {
+                WriteResult result = attempt(batch);
+                requests.post(() -> afterCommitWait(batch, result, loop.nowMicros() - begun));
+            });
+        } catch (RejectedExecutionException e) {
+            log.atDebug().log("Nothing more is written: the node stops");
+            return;
+        }
+        inFlight = batch;
+        pending = new WriteBatch();
+    }
+
+    private void afterCommitWait(WriteBatch batch, WriteResult result, long tookMicros) {
+        if (tookMicros < COMMIT_WAIT_MICROS && result.failure() == null && !result.lost() && batch.isAwaited()) {
+            loop.schedule(() -> onWritten(batch, result, 0), 1);
+        } else {
+            onWritten(batch, result, tookMicros / 1_000);
+        }
+    }
+
+    private void setAside(WriteBatch batch) {
+        Deque<WriteBatch.SetAsideEntries> left = batch.toSetAside();
+        for (WriteBatch.SetAsideEntries next = left.peek(); next != null; next = left.peek()) {
+            Path file = store.setAside(next.part(), next.entries());
+            left.remove();
+            log.atWarn()
+                    .addKeyValue("filePath", file)
+                    .log(
+                            "This node was down for longer than its cluster keeps tombstones, and has copied its {} afresh."
+                                    + " {} entries that the cluster does not have are now in {}. They were probably"
+                                    + " removed meanwhile; if not, import them from that file",
+                            DurableStates.noun(next.part()),
+                            next.entries().size(),
+                            file);
+        }
+    }
+
+    private WriteResult attempt(WriteBatch batch) {
+        try {
+            setAside(batch);
+            return new WriteResult(!store.write(batch.changes()), null, store.entries(), store.bytes());
+        } catch (StoreException e) {
+            return WriteResult.of(e);
+        } catch (RuntimeException | Error e) {
+            // Such as a library that this platform does not have, or a lack of memory. Without a result, nothing
+            // would be written any more.
+            String why = LinkageProblem.in(e)
+                    .map(linkage -> linkage.problem() + " " + linkage.remedy())
+                    .orElseGet(e::toString);
+            return WriteResult.of(new StoreException(Reason.FAILED, "Nothing can be written to disk: " + why, e));
+        }
+    }
+
+    private void onWritten(WriteBatch batch, WriteResult result, long tookMillis) {
+        inFlight = null;
+        StoreException failure = result.failure();
+        if (failure == null && !result.lost()) {
+            reportSuccess(result, tookMillis);
+            batch.drainRequests().forEach(request -> request.complete(null));
+        } else {
+            if (failure != null) {
+                reportFailure(failure);
+                batch.drainRequests().forEach(request -> request.fail(failure));
+            }
+            batch.addAll(pending);
+            pending = batch;
+            failing = true;
+        }
+        if (result.lost()) {
+            machine.accept(new NodeInput.RewriteAll());
+        }
+        scheduleWrite();
+    }
+
+    private void reportSuccess(WriteResult result, long tookMillis) {
+        if (status.problem().isPresent()) {
+            log.atInfo().log("Jobs, reminders and maps are written to disk again");
+        }
+        failing = false;
+        status.onWritten(tookMillis, result.entries(), result.bytes());
+    }
+
+    private void reportFailure(StoreException failure) {
+        boolean isNewProblem = status.problem()
+                .filter(former -> former.reason() == failure.reason())
+                .isEmpty();
+        log.atLevel(isNewProblem ? Level.ERROR : Level.DEBUG)
+                .setCause(failure.getCause())
+                .addKeyValue("reason", failure.reason().word())
+                .log("Jobs, reminders and maps cannot be written to disk: {}", failure.getMessage());
+        status.onFailure(failure);
+    }
+
+    /** Writes what waits, and closes the store and its thread. After the loop has ended. */
+    public void close(long graceMillis) {
+        WriteBatch last = new WriteBatch();
+        if (inFlight != null) {
+            last.addAll(inFlight);
+        }
+        last.addAll(pending);
+        try {
+            disk.execute(() -> {
+                if (!last.isEmpty() && attempt(last).failure() != null) {
+                    log.atWarn().log("The last changes to jobs, reminders and maps before the stop are not on disk");
+                }
+                store.close();
+            });
+        } catch (RejectedExecutionException e) {
+            // The process counts as killed.
+        }
+        ExecutorShutdown.close(disk, graceMillis);
+    }
+}

@@ -1,0 +1,119 @@
+package io.barrel.p2p.internal.runtime.storage;
+
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.runtime.loop.LoopCall;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
+
+/**
+ * The changes of one transaction, the last one of each key, and the requests that wait for them. An entry that is
+ * added and deleted before it was written leaves nothing: otherwise the batch would grow for as long as the disk
+ * fails. On the loop.
+ */
+final class WriteBatch {
+
+    private final Map<RowKey, NodeOutput.Keep> changes = new LinkedHashMap<>();
+    private final Set<String> parts = new HashSet<>();
+    private final List<LoopCall<Void>> requests = new ArrayList<>();
+    private final Deque<SetAsideEntries> toSetAside = new ConcurrentLinkedDeque<>();
+    private long bytes;
+
+    /** Entries of a replicated state that go to a file of their own, before the changes delete them. */
+    record SetAsideEntries(String part, List<ReplicaEntry> entries) {}
+
+    private record RowKey(String part, ByteString key) {}
+
+    void add(NodeOutput.Keep change) {
+        RowKey rowKey = new RowKey(change.part(), change.key());
+        NodeOutput.Keep before = changes.get(rowKey);
+        boolean isNew = before == null ? change.isNew() : before.isNew();
+        bytes -= before == null ? 0 : bytes(before);
+        if (isNew && change.entry() == null) {
+            changes.remove(rowKey);
+        } else {
+            changes.put(rowKey, new NodeOutput.Keep(change.part(), change.key(), change.entry(), isNew));
+            bytes += bytes(change);
+        }
+        parts.add(change.part());
+    }
+
+    private static long bytes(NodeOutput.Keep change) {
+        return change.entry() == null ? change.key().size() : change.entry().bytes();
+    }
+
+    /** Whether it has a change of the same key. */
+    boolean hasKeyOf(NodeOutput.Keep change) {
+        return changes.containsKey(new RowKey(change.part(), change.key()));
+    }
+
+    /** Removes its change of the same key; returns whether there was one. */
+    boolean removeKeyOf(NodeOutput.Keep change) {
+        NodeOutput.Keep before = changes.isEmpty() ? null : changes.remove(new RowKey(change.part(), change.key()));
+        bytes -= before == null ? 0 : bytes(before);
+        return before != null;
+    }
+
+    /** Moves its oldest changes to another batch, at most that many. */
+    void moveTo(WriteBatch other, int max) {
+        for (NodeOutput.Keep change : changes.values().stream().limit(max).toList()) {
+            removeKeyOf(change);
+            other.add(change);
+        }
+    }
+
+    /** Adds the changes and requests of a later batch. */
+    void addAll(WriteBatch later) {
+        later.changes.values().forEach(this::add);
+        requests.addAll(later.requests);
+        toSetAside.addAll(later.toSetAside);
+    }
+
+    /** The entries to set aside; the caller removes the head once it has written it. */
+    Deque<SetAsideEntries> toSetAside() {
+        return toSetAside;
+    }
+
+    /** Adds a request that waits for this batch. */
+    void add(LoopCall<Void> request) {
+        requests.add(request);
+    }
+
+    /** Removes and returns the requests. */
+    List<LoopCall<Void>> drainRequests() {
+        List<LoopCall<Void>> taken = List.copyOf(requests);
+        requests.clear();
+        return taken;
+    }
+
+    /** Whether it has a change of that replicated state. */
+    boolean hasChangeOf(String part) {
+        return parts.contains(part);
+    }
+
+    /** Whether a request waits for this batch. */
+    boolean isAwaited() {
+        return !requests.isEmpty();
+    }
+
+    boolean isEmpty() {
+        return changes.isEmpty() && requests.isEmpty() && toSetAside.isEmpty();
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** The changes. The result must not be used while more are added. */
+    Collection<NodeOutput.Keep> changes() {
+        return changes.values();
+    }
+}

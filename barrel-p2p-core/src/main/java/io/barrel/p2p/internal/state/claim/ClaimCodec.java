@@ -1,0 +1,147 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.internal.base.proto.ClaimProto;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.internal.state.claim.Claim.HandOver;
+import io.barrel.p2p.internal.state.scope.ScopeCodec;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Writes claims as values of a replica's entries, and reads them. Stateless; any thread. */
+final class ClaimCodec {
+
+    /** Maximum bytes of all hand-overs. The rest is left out, and its successors take the seats a second later. */
+    private static final int MAX_HANDED = 32 << 10;
+
+    private ClaimCodec() {}
+
+    static ByteString encode(Claim claim, Scope scope) {
+        ClaimProto.ClaimValue.Builder to = ClaimProto.ClaimValue.newBuilder()
+                .setSeats(claim.seats())
+                .setPriority(claim.priority())
+                .setPreempt(claim.preempt())
+                .setEligible(claim.eligible())
+                .setJoined(claim.joined())
+                .setScope(ScopeCodec.encode(scope));
+        to.addAllHeld(byTerm(claim.held())).addAllWanted(byTerm(claim.wanted()));
+        int bytes = 0;
+        for (HandOver handed : claim.handed()) {
+            ClaimProto.HandedSeats seats = ClaimProto.HandedSeats.newBuilder()
+                    .setHeir(handed.successor().value())
+                    .setTerm(handed.term())
+                    .addAllSeats(new TreeSet<>(handed.seats()))
+                    .build();
+            bytes += seats.getSerializedSize();
+            if (bytes > MAX_HANDED) {
+                break;
+            }
+            to.addHanded(seats);
+        }
+        return to.build().toByteString();
+    }
+
+    private static List<ClaimProto.HeldSeats> byTerm(Map<Integer, Long> terms) {
+        Map<Long, Set<Integer>> byTerm = new TreeMap<>();
+        terms.forEach((seat, term) ->
+                byTerm.computeIfAbsent(term, key -> new TreeSet<>()).add(seat));
+        List<ClaimProto.HeldSeats> held = new ArrayList<>();
+        byTerm.forEach((term, seats) -> held.add(ClaimProto.HeldSeats.newBuilder()
+                .setTerm(term)
+                .addAllSeats(seats)
+                .build()));
+        return held;
+    }
+
+    /**
+     * Reads a value.
+     *
+     * @throws MalformedInputException if it is not a claim, or exceeds a bound
+     */
+    static Claim decode(ByteString value) {
+        ClaimProto.ClaimValue from = parse(value);
+        int seats = from.getSeats();
+        if (seats < 1 || seats > ClaimOptions.MAX_SEATS) {
+            throw new MalformedInputException(
+                    "a group has 1 to " + ClaimOptions.MAX_SEATS + " seats, found " + Integer.toUnsignedString(seats));
+        }
+        List<HandOver> handed = new ArrayList<>();
+        int listed = 0;
+        for (ClaimProto.HandedSeats of : from.getHandedList()) {
+            checkTerm(of.getTerm());
+            listed += of.getSeatsCount();
+            if (listed > seats) {
+                throw new MalformedInputException("more seats are handed over than the group has");
+            }
+            of.getSeatsList().forEach(seat -> checkedSeat(seat, seats));
+            handed.add(
+                    new HandOver(NodeId.of(of.getHeir()), of.getTerm(), Set.copyOf(new TreeSet<>(of.getSeatsList()))));
+        }
+        if (from.getJoined() < 0) {
+            throw new MalformedInputException("a stamp is negative");
+        }
+        return new Claim(
+                seats,
+                from.getPriority(),
+                from.getPreempt(),
+                from.getEligible(),
+                from.getJoined(),
+                terms(from.getHeldList(), seats),
+                terms(from.getWantedList(), seats),
+                handed);
+    }
+
+    /**
+     * Reads the scope in a value; null if a node of e3651f1 wrote it.
+     *
+     * @throws MalformedInputException if it is not valid
+     */
+    static @Nullable Scope scope(ByteString value) {
+        ClaimProto.ClaimValue from = parse(value);
+        return from.hasScope() ? ScopeCodec.decode(from.getScope()) : null;
+    }
+
+    private static ClaimProto.ClaimValue parse(ByteString value) {
+        try {
+            return ClaimProto.ClaimValue.parseFrom(value);
+        } catch (InvalidProtocolBufferException e) {
+            throw new MalformedInputException("not a claim: " + e.getMessage(), e);
+        }
+    }
+
+    private static Map<Integer, Long> terms(List<ClaimProto.HeldSeats> from, int seats) {
+        Map<Integer, Long> terms = new HashMap<>();
+        for (ClaimProto.HeldSeats of : from) {
+            checkTerm(of.getTerm());
+            for (int seat : of.getSeatsList()) {
+                if (terms.put(checkedSeat(seat, seats), of.getTerm()) != null) {
+                    throw new MalformedInputException("seat " + seat + " is claimed twice");
+                }
+            }
+        }
+        return terms;
+    }
+
+    private static void checkTerm(long term) {
+        if (term <= 0) {
+            throw new MalformedInputException("a term must be greater than 0, found " + term);
+        }
+    }
+
+    private static int checkedSeat(int seat, int seats) {
+        if (seat < 0 || seat >= seats) {
+            throw new MalformedInputException(
+                    "there is no seat " + Integer.toUnsignedString(seat) + " in a group of " + seats);
+        }
+        return seat;
+    }
+}

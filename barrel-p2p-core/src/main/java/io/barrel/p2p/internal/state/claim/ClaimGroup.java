@@ -1,0 +1,214 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.state.claim.Claim.HandOver;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The claims of all participants of a group, and who has which seat as a result. On the loop. */
+final class ClaimGroup {
+
+    private final NodeId self;
+    private final Scope localScope;
+    private final Map<NodeId, ClaimEntry> claims = new TreeMap<>();
+
+    /** Of all claims, those of the nodes that share the name with this one, even if they are gone. */
+    private final Map<NodeId, ClaimEntry> shared = new TreeMap<>();
+
+    /**
+     * The last claims of nodes of e3651f1 that have withdrawn and still run. They read the group to decide whether to
+     * rejoin, so it must stay visible to them.
+     */
+    private final Map<NodeId, ClaimEntry> withdrawn = new HashMap<>();
+
+    private final Map<NodeId, Claim> present = new TreeMap<>();
+    private final Map<Integer, NodeId> successors = new HashMap<>();
+    private @Nullable Fence[] holders = new Fence[0];
+    private @Nullable Fence[] claimants = new Fence[0];
+    private GroupView view = GroupView.NONE;
+
+    private record ClaimEntry(OwnedEntry entry, Claim claim, ScopedParticipant party) {}
+
+    /** Creates a group without participants, as a node with that scope sees it. */
+    ClaimGroup(NodeId self, Scope localScope) {
+        this.self = self;
+        this.localScope = localScope;
+    }
+
+    /** Takes the latest claim of a participant. One that it made with another scope, before a restart, is replaced. */
+    void put(OwnedEntry entry, Claim claim, ScopedParticipant party) {
+        ClaimEntry other = claims.get(entry.owner());
+        if (other == null || isSameSubject(other, entry) || other.entry().incarnation() <= entry.incarnation()) {
+            claims.put(entry.owner(), new ClaimEntry(entry, claim, party));
+        }
+    }
+
+    /** A participant has withdrawn its claim. */
+    void remove(OwnedEntry entry) {
+        ClaimEntry other = claims.get(entry.owner());
+        if (other != null && isSameSubject(other, entry)) {
+            claims.remove(entry.owner());
+            if (other.party().earlierRelease() && localScope.name().isPresent()) {
+                withdrawn.put(entry.owner(), other);
+            }
+        }
+    }
+
+    /** Whether a node of e3651f1 has withdrawn, and so a change of that member matters. */
+    boolean hasWithdrawn(NodeId member) {
+        return withdrawn.containsKey(member);
+    }
+
+    private static boolean isSameSubject(ClaimEntry claims, OwnedEntry entry) {
+        return claims.entry().name().equals(entry.name());
+    }
+
+    /**
+     * Computes the holder of each seat.
+     *
+     * @param counts whether a claim counts
+     * @param isLive whether the incarnation that made a claim still runs
+     */
+    void review(Predicate<OwnedEntry> counts, Predicate<OwnedEntry> isLive) {
+        Set<NodeId> counting = new HashSet<>();
+        Set<Scope> scopes = new HashSet<>();
+        for (ClaimEntry of : claims.values()) {
+            if (counts.test(of.entry())) {
+                counting.add(of.party().node());
+                scopes.add(of.party().scope());
+            }
+        }
+        shared.clear();
+        claims.values().stream()
+                .filter(of -> NameSharing.shares(localScope, of.party().scope(), scopes))
+                .forEach(of -> shared.put(of.party().node(), of));
+        present.clear();
+        List<Participant> participants = new ArrayList<>();
+        int seats = 0;
+        long first = Long.MAX_VALUE;
+        for (ClaimEntry of : shared.values()) {
+            if (counting.contains(of.party().node())) {
+                Claim claim = of.claim();
+                present.put(of.entry().owner(), claim);
+                participants.add(
+                        new Participant(of.entry().owner(), claim.eligible(), claim.seats(), claim.priority()));
+                if (claim.joined() < first) {
+                    first = claim.joined();
+                    seats = claim.seats();
+                }
+            }
+        }
+        // The participant that joined first decides how many seats there are.
+        int size = seats;
+        present.values().removeIf(claim -> claim.seats() != size);
+        holders = new Fence[size];
+        claimants = new Fence[size];
+        present.forEach((node, claim) -> {
+            claim.held().forEach((seat, term) -> keepGreatest(holders, seat, new Fence(term, node)));
+            claim.wanted().forEach((seat, term) -> keepGreatest(claimants, seat, new Fence(term, node)));
+        });
+        findSuccessors();
+        view = new GroupView(holders, participants, sharing(isLive, scopes));
+    }
+
+    /** The claim of a former incarnation does not matter here: the node may have been upgraded since. */
+    private NameSharing sharing(Predicate<OwnedEntry> isLive, Set<Scope> scopes) {
+        if (localScope.equals(Scope.NONE)) {
+            return NameSharing.NONE;
+        }
+        withdrawn.values().removeIf(of -> !isLive.test(of.entry()));
+        List<ScopedParticipant> parties = Stream.concat(claims.values().stream(), withdrawn.values().stream())
+                .filter(of -> isLive.test(of.entry()))
+                .map(ClaimEntry::party)
+                .toList();
+        return NameSharing.of(self, localScope, parties, scopes);
+    }
+
+    private static void keepGreatest(@Nullable Fence[] seats, int seat, Fence fence) {
+        Fence other = seats[seat];
+        if (other == null || other.compareTo(fence) < 0) {
+            seats[seat] = fence;
+        }
+    }
+
+    GroupView view() {
+        return view;
+    }
+
+    /** How many seats there are; 0 without participants. */
+    int seats() {
+        return holders.length;
+    }
+
+    /** The fence of the node that has a seat; null if the seat is free. */
+    @Nullable
+    Fence holder(int seat) {
+        return holders[seat];
+    }
+
+    /** The greatest fence with which a node wants to take a seat; null if there is none. */
+    @Nullable
+    Fence claimant(int seat) {
+        return claimants[seat];
+    }
+
+    /** The claims of the participants that are present and have the right number of seats. */
+    Map<NodeId, Claim> present() {
+        return present;
+    }
+
+    boolean isEmpty() {
+        return claims.isEmpty();
+    }
+
+    /** The nodes to which the last holders handed their seats, even if those holders are gone. */
+    Map<Integer, NodeId> successors() {
+        return successors;
+    }
+
+    private void findSuccessors() {
+        successors.clear();
+        Map<Integer, Long> terms = new HashMap<>();
+        for (ClaimEntry of : shared.values()) {
+            for (HandOver handed : of.claim().handed()) {
+                if (claims.containsKey(handed.successor()) && !shared.containsKey(handed.successor())) {
+                    // A node without a scope has named one of another application, whose claim this node never counts.
+                    continue;
+                }
+                for (int seat : handed.seats()) {
+                    if (handed.term() >= terms.getOrDefault(seat, lastTerm(seat))) {
+                        terms.put(seat, handed.term());
+                        successors.put(seat, handed.successor());
+                    }
+                }
+            }
+        }
+    }
+
+    /** The greatest known term of a seat, including terms of nodes that are gone. */
+    private long lastTerm(int seat) {
+        return shared.values().stream()
+                .mapToLong(of -> of.claim().held().getOrDefault(seat, 0L))
+                .max()
+                .orElse(0);
+    }
+
+    @Override
+    public String toString() {
+        return present.keySet() + " " + Arrays.toString(holders);
+    }
+}

@@ -1,0 +1,27 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import java.util.concurrent.CompletableFuture;
+
+/** What {@link Claims} need from a running node. Any thread. */
+public interface ClaimPort extends StateGateway {
+
+    /** The monotonic clock of the loop, in milliseconds. */
+    long now();
+
+    /** Milliseconds since 1970. */
+    long wallMillis();
+
+    /**
+     * Runs a task that does not block after a delay, unless the node stops before.
+     *
+     * @return cancels the task
+     */
+    Runnable schedule(long delayMillis, Runnable task);
+
+    /** The future that an application gets. In a cluster with virtual time, waiting for it lets time pass. */
+    default <T> CompletableFuture<T> awaitable(CompletableFuture<T> future) {
+        return future;
+    }
+}

@@ -1,0 +1,370 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.claim.LossReason;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
+import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.protocol.replica.OwnedState;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.protocol.replica.SyncInput;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates who holds the seats of groups (docs/protocol.md, Claims). Each participant broadcasts which seats it
+ * claims. If several claim a seat, the one with the greatest fence holds it, until it releases it, leaves, is marked
+ * dead, or another node claims the seat with a greater fence.
+ *
+ * <p>{@link #view} may be called from any thread, everything else only on the loop.
+ */
+public final class ClaimReplica extends OwnedState {
+
+    /** The name of this replicated state. */
+    public static final String NAME = "barrel_p2p:claims";
+
+    /** The capability that a node names in its sessions if it knows claims. */
+    public static final String CAPABILITY = "coordination";
+
+    private final Map<String, ClaimGroup> groups = new HashMap<>();
+    private final Map<String, Participation> participations = new TreeMap<>();
+    private final Map<NodeId, Set<String>> byNode = new HashMap<>();
+    private final ClaimLiveness liveness = new ClaimLiveness(this::liveness, this::isOfIncarnation);
+    private final Set<String> changed = new LinkedHashSet<>();
+    private final ClaimView view;
+    private final GroupScopes scopes;
+    private final StartupGate startupGate;
+    private final HolderEvents events;
+    private long wakeAt = Long.MAX_VALUE;
+
+    /** Whether the clock of this node is right. */
+    private boolean clockValid = true;
+
+    /** Creates a replica that knows no claims yet. */
+    public ClaimReplica(
+            ClaimConfig config,
+            GroupScopes scopes,
+            ReplicaConfig replica,
+            StatePorts ports,
+            HolderEvents events,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        super(NAME, replica, ports, effects);
+        this.startupGate = new StartupGate(config.arrivalTimeout().toMillis());
+        this.events = events;
+        this.scopes = scopes;
+        this.view = new ClaimView(scopes.local());
+    }
+
+    @Override
+    public String capability() {
+        return CAPABILITY;
+    }
+
+    /** Who holds which seats. Any thread. */
+    public ClaimView view() {
+        return view;
+    }
+
+    @Override
+    protected void check(OwnedEntry entry) {
+        ByteString value = entry.value();
+        if (value != null) {
+            Claim claim = ClaimCodec.decode(value);
+            ClaimCodec.scope(value);
+            long last = Stream.concat(claim.held().values().stream(), claim.wanted().values().stream())
+                    .mapToLong(term -> term)
+                    .max()
+                    .orElse(0);
+            if (Math.max(last, claim.joined()) > entry.timestamp()) {
+                throw new MalformedInputException("a claim is older than the terms in it");
+            }
+        }
+    }
+
+    @Override
+    protected void onChanged(OwnedEntry entry, boolean forgotten) {
+        HybridClock clock = ports().clock();
+        if (!forgotten && entry.timestamp() > clock.highWater() && clock.isAcceptable(entry.timestamp())) {
+            // What this node claims later has a greater term.
+            clock.advanceTo(entry.timestamp());
+        }
+        ByteString value = forgotten ? null : entry.value();
+        String name = GroupScopes.group(entry.name());
+        Scope sent = value == null ? null : ClaimCodec.scope(value);
+        if (value == null || GroupScopes.isCopy(entry.name(), sent)) {
+            group(name).remove(entry);
+        } else {
+            group(name).put(entry, ClaimCodec.decode(value), scopes.party(name, entry.owner(), sent, ports().self()));
+        }
+        Set<String> of = byNode.computeIfAbsent(entry.owner(), node -> new HashSet<>());
+        if (value != null) {
+            of.add(entry.name());
+        } else {
+            of.remove(entry.name());
+        }
+        if (of.isEmpty()) {
+            byNode.remove(entry.owner());
+        }
+        liveness.prune(entry.owner(), incarnation -> hasClaim(entry.owner(), incarnation, of));
+        changed.add(name);
+    }
+
+    /** Whether there still is a claim that a node made in that incarnation. */
+    private boolean hasClaim(NodeId node, long incarnation, Set<String> of) {
+        return of.stream()
+                .map(name -> entryOf(name, node))
+                .anyMatch(entry -> entry != null && entry.incarnation() == incarnation);
+    }
+
+    /** How many earlier incarnations it remembers. */
+    int outdated() {
+        return liveness.outdated();
+    }
+
+    /** The entry is refused because of its time, and the earlier claim of that node no longer counts either. */
+    @Override
+    protected void onClockSkew(OwnedEntry entry) {
+        String name = GroupScopes.group(entry.name());
+        group(name).remove(entry);
+        changed.add(name);
+    }
+
+    @Override
+    protected ByteString valueToRepublish(String subject, ByteString value) {
+        Claim claim = ClaimCodec.decode(value);
+        HybridClock clock = ports().clock();
+        boolean ahead =
+                clock.isAhead(claim.joined()) || claim.held().values().stream().anyMatch(clock::isAhead);
+        return ahead
+                ? ClaimCodec.encode(claim.rejoined(clock.now()), scopes.scopeIn(GroupScopes.group(subject)))
+                : value;
+    }
+
+    @Override
+    protected CommandResult apply(StateCommand command) {
+        ClaimCommand claim = (ClaimCommand) command;
+        String name = claim.group();
+        if (claim instanceof ClaimCommand.Enter enter) {
+            if (!hasCapacityFor(scopes.subject(name))) {
+                return CommandResult.full("the cluster cannot hold more claims");
+            }
+            participations
+                    .computeIfAbsent(
+                            name,
+                            key -> new Participation(
+                                    name,
+                                    ports().self(),
+                                    ports().clock(),
+                                    this::liveness,
+                                    notice -> output(new PartOutput.Notify(notice)),
+                                    enter.options()))
+                    .enter(enter.options(), enter.checked(), now());
+            changed.add(name);
+            return CommandResult.DONE;
+        }
+        Participation participation = participations.get(name);
+        if (participation == null) {
+            return CommandResult.refused("this node does not take part in " + name);
+        }
+        ClaimGroup known = group(name);
+        if (claim instanceof ClaimCommand.Quit) {
+            participation.quit(known, now());
+        } else if (claim instanceof ClaimCommand.Unopposed) {
+            participation.unopposed(known, now());
+        } else if (claim instanceof ClaimCommand.Drain) {
+            participation.drain();
+        } else if (claim instanceof ClaimCommand.Decline decline) {
+            participation.decline(decline.seat(), decline.fence(), decline.pauseMillis(), now());
+        } else if (claim instanceof ClaimCommand.Resign resign) {
+            participation.resign(known, resign.abstainMillis(), now());
+        } else if (claim instanceof ClaimCommand.Fit fit) {
+            participation.onFitness(fit.fit(), now());
+        } else if (claim instanceof ClaimCommand.ReleasedAll all) {
+            all.seats().forEach((seat, fence) -> participation.onReleased(seat, fence, now()));
+        } else if (claim instanceof ClaimCommand.Refused refused) {
+            participation.onRefused(known, refused.seat(), refused.fence(), refused.recorded(), now());
+        } else {
+            throw new UnhandledCaseException(claim);
+        }
+        changed.add(name);
+        return CommandResult.DONE;
+    }
+
+    private boolean mayClaim() {
+        return clockValid && startupGate.isOpen();
+    }
+
+    private ClaimGroup group(String name) {
+        return groups.computeIfAbsent(name, key -> new ClaimGroup(ports().self(), scopes.scopeIn(name)));
+    }
+
+    @Override
+    protected void onInput(StateInput input) {
+        long wall = ports().wallMillis().getAsLong();
+        boolean holds = participations.values().stream().anyMatch(Participation::hasSeats);
+        if (holds && !view.pauseDetector().isFresh(now(), wall)) {
+            // Others may have taken over.
+            participations.forEach((name, participation) -> {
+                participation.loseAll(LossReason.PAUSED);
+                changed.add(name);
+            });
+        }
+        view.pauseDetector().heartbeat(now(), wall);
+        if (clockValid == ports().clockIsWrong().getAsBoolean()) {
+            clockValid = !clockValid;
+            participations.forEach((name, participation) -> {
+                if (!clockValid) {
+                    participation.loseAll(LossReason.WRONG_CLOCK);
+                }
+                changed.add(name);
+            });
+        }
+        dispatch(input);
+        if (startupGate.check(completedSyncs(), now())) {
+            changed.addAll(participations.keySet());
+        }
+        review();
+        scheduleWakeup();
+    }
+
+    private void dispatch(StateInput input) {
+        if (input instanceof StateInput.MemberChanged member) {
+            startupGate.onMemberChanged(now());
+            reviewGroupsOf(member.node());
+            groups.forEach((name, group) -> {
+                if (group.hasWithdrawn(member.node())) {
+                    changed.add(name);
+                }
+            });
+        } else if (input instanceof ReplicaInput.NeighborUp) {
+            startupGate.onNeighbourUp(completedSyncs(), now());
+            changed.addAll(participations.keySet());
+        } else if (input instanceof ReplicaInput.NeighborDown) {
+            startupGate.onNeighbourDown();
+        } else if (input instanceof StateInput.Leaving) {
+            startupGate.onLeave();
+            participations.forEach((name, participation) -> {
+                participation.handOver(group(name), LossReason.STOPPED, now());
+                changed.add(name);
+            });
+        } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
+            if (reincarnated.clockSetBack()) {
+                participations.forEach((name, participation) -> {
+                    participation.onClockSetBack();
+                    changed.add(name);
+                });
+            }
+        } else if (input instanceof SyncInput.ContactsTried tried) {
+            if (tried.result() == ContactSearchResult.ALONE) {
+                startupGate.onAlone();
+            }
+        } else if (input instanceof StateInput.WakeUp) {
+            wakeAt = Long.MAX_VALUE;
+        } else if (input instanceof StateInput.Execute
+                || input instanceof StateInput.KeepTombstones
+                || input instanceof StateInput.Notified
+                || input instanceof ReplicaInput.Delta
+                || input instanceof ReplicaInput.Received
+                || input instanceof ReplicaInput.RewriteAll
+                || input instanceof ReplicaInput.TimerFired) {
+            // The replica has handled these already.
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+    }
+
+    private void reviewGroupsOf(NodeId node) {
+        byNode.getOrDefault(node, Set.of()).forEach(subject -> changed.add(GroupScopes.group(subject)));
+    }
+
+    /** Reviews the groups that have changed or are due, until no further change follows. */
+    private void review() {
+        liveness.pollExpired(now()).forEach(this::reviewGroupsOf);
+        participations.forEach((name, participation) -> {
+            if (participation.due() <= now()) {
+                changed.add(name);
+            }
+        });
+        while (!changed.isEmpty()) {
+            String name = changed.iterator().next();
+            changed.remove(name);
+            ClaimGroup group = group(name);
+            GroupView before = group.view();
+            group.review(entry -> liveness.isValid(entry, now()), liveness::isLive);
+            view.put(name, group.view());
+            events.of(name, before, group.view()).forEach(this::emit);
+            if (!before.sharing().equals(group.view().sharing())) {
+                output(new PartOutput.Notify(
+                        new NameSharing.Changed(name, group.view().sharing())));
+            }
+            Participation participation = participations.get(name);
+            if (participation != null) {
+                participation.review(group, mayClaim(), startupGate.linkedSince(), now());
+                publishClaim(name, participation, group);
+            }
+            if (group.isEmpty() && !participations.containsKey(name)) {
+                groups.remove(name);
+            }
+        }
+    }
+
+    private void publishClaim(String name, Participation participation, ClaimGroup group) {
+        ByteString value = participation.isFinished()
+                ? null
+                : ClaimCodec.encode(participation.claim(group, mayClaim(), now()), scopes.scopeIn(name));
+        if (value == null) {
+            participations.remove(name);
+        }
+        String subject = scopes.subject(name);
+        publishIfChanged(subject, value);
+        if (!subject.equals(name) && hasCapacityFor(name)) {
+            // Nodes of e3651f1 see only this copy.
+            publishIfChanged(name, group.view().sharing().earlierRelease() ? value : null);
+        }
+    }
+
+    private void publishIfChanged(String subject, @Nullable ByteString value) {
+        OwnedEntry published = entryOf(subject, ports().self());
+        if (!Objects.equals(value, published == null ? null : published.value())) {
+            publish(subject, value);
+        }
+    }
+
+    private void scheduleWakeup() {
+        long next = liveness.nextExpiryAt(now());
+        for (Participation participation : participations.values()) {
+            next = Math.min(next, participation.due());
+            if (participation.hasSeats()) {
+                next = Math.min(next, now() + PauseDetector.PERIOD_MILLIS);
+            }
+        }
+        if (!participations.isEmpty() && !startupGate.isOpen()) {
+            next = Math.min(next, now() + StartupGate.CHECK_MILLIS);
+        }
+        if (next < wakeAt) {
+            wakeAt = next;
+            output(new PartOutput.Wake(Math.max(0, next - now())));
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.scope.Scope;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The groups as seen by other threads. The loop writes it; reading a group is one look-up in a map. */
+public final class ClaimView {
+
+    private final Map<String, GroupView> groups = new ConcurrentHashMap<>();
+    private final PauseDetector pauseDetector = new PauseDetector();
+    private final Scope scope;
+
+    ClaimView(Scope scope) {
+        this.scope = scope;
+    }
+
+    /** The scope of this node. Groups are shown as far as it shares their names. */
+    public Scope scope() {
+        return scope;
+    }
+
+    /** The group of that name; one without participants if this node does not know it. */
+    public GroupView group(String name) {
+        return groups.getOrDefault(name, GroupView.NONE);
+    }
+
+    /** The names of the groups that have participants. */
+    public Set<String> groups() {
+        return new TreeSet<>(groups.keySet());
+    }
+
+    /** Detects whether this node has paused recently. */
+    public PauseDetector pauseDetector() {
+        return pauseDetector;
+    }
+
+    void put(String name, GroupView group) {
+        if (group.participants().isEmpty()) {
+            groups.remove(name);
+        } else {
+            groups.put(name, group);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.internal.state.claim.NameSharing.ScopedParticipant;
+import io.barrel.p2p.internal.state.scope.NodeNames;
+import io.barrel.p2p.internal.state.scope.ScopeCodec;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the scope of a node to its groups (docs/protocol.md, Scopes). A claim with a scope has a subject that nodes of
+ * e3651f1 take for another group. Immutable.
+ */
+public final class GroupScopes {
+
+    /** All groups are cluster-wide. */
+    public static final GroupScopes NONE = new GroupScopes(Scope.NONE, group -> true);
+
+    private static final String PREFIX = "scope:";
+    private static final int PREFIX_LENGTH = PREFIX.length() + ScopeCodec.TAG_LENGTH + 1;
+
+    private final Scope scope;
+    private final Predicate<String> isClusterWide;
+    private final String prefix;
+
+    /**
+     * Creates it for a node with that scope.
+     *
+     * @param isClusterWide selects the groups to which no scope applies
+     */
+    public GroupScopes(Scope scope, Predicate<String> isClusterWide) {
+        this.scope = scope;
+        this.isClusterWide = isClusterWide;
+        this.prefix = scope.name().isEmpty() ? "" : PREFIX + ScopeCodec.tag(scope) + ":";
+    }
+
+    /** The scope of this node. */
+    Scope local() {
+        return scope;
+    }
+
+    /** The scope of this node in a group. */
+    Scope scopeIn(String group) {
+        return isClusterWide.test(group) ? Scope.NONE : scope;
+    }
+
+    /** The subject of this node's claim in a group. */
+    String subject(String group) {
+        return isClusterWide.test(group) ? group : prefix + group;
+    }
+
+    /** The group of a claim, whatever its scope. */
+    static String group(String subject) {
+        return subject.startsWith(PREFIX) && subject.length() > PREFIX_LENGTH
+                ? subject.substring(PREFIX_LENGTH)
+                : subject;
+    }
+
+    /** Whether a claim is the copy that a node with a scope writes for nodes of e3651f1. */
+    static boolean isCopy(String subject, @Nullable Scope sent) {
+        return sent != null && sent.name().isPresent() && !subject.startsWith(PREFIX);
+    }
+
+    /**
+     * A participant with its scope.
+     *
+     * @param sent what its claim says; null if it is a node of e3651f1
+     */
+    ScopedParticipant party(String group, NodeId participant, @Nullable Scope sent, NodeId self) {
+        return new ScopedParticipant(
+                participant, sent != null ? sent : NodeNames.scopeOf(participant, self, scopeIn(group)), sent == null);
+    }
+}

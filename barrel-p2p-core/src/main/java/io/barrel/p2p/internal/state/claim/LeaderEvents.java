@@ -1,0 +1,29 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.leader.LeaderChanged;
+import io.barrel.p2p.leader.LeaderElection;
+import io.barrel.p2p.wire.NodeId;
+import java.util.List;
+import java.util.Objects;
+
+/** Publishes {@link LeaderChanged} when the leader of an election changes. Stateless. */
+public final class LeaderEvents implements HolderEvents {
+
+    /** The names of the groups of claims that are elections. */
+    public static final GroupNames NAMES = new GroupNames("leader:", "an election", LeaderElection.MAX_NAME);
+
+    @Override
+    public List<LeaderChanged> of(String group, GroupView before, GroupView after) {
+        if (!NAMES.matches(group)) {
+            return List.of();
+        }
+        Fence was = before.holder(0);
+        Fence is = after.holder(0);
+        NodeId former = was == null ? null : was.holder();
+        NodeId leader = is == null ? null : is.holder();
+        return Objects.equals(leader, former)
+                ? List.of()
+                : List.of(new LeaderChanged(NAMES.name(group), leader, former));
+    }
+}

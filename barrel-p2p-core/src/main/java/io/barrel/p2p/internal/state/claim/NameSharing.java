@@ -1,0 +1,81 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Which other scopes and applications share the name of a group with this node. Immutable.
+ *
+ * @param usedWithoutScope whether a node without a scope takes part, of whatever application
+ * @param earlierRelease whether a node of e3651f1 shares the name with this node
+ * @param conflicts the other applications that share it with this node, which takes part, because neither has a scope
+ * @param unknown the nodes that share it with this one, which takes part and has a scope, because their application is
+ *     not known
+ */
+public record NameSharing(
+        boolean usedWithoutScope, boolean earlierRelease, Set<String> conflicts, Set<NodeId> unknown) {
+
+    /** That of a group without participants, and of any group on a node without scope and application. */
+    static final NameSharing NONE = new NameSharing(false, false, Set.of(), Set.of());
+
+    /** The sharing of a group has changed. */
+    public record Changed(String group, NameSharing sharing) implements StateNotice {}
+
+    /** A participant of any scope that is present. */
+    record ScopedParticipant(NodeId node, Scope scope, boolean earlierRelease) {}
+
+    /** Computes it for a node with that scope. */
+    static NameSharing of(NodeId self, Scope local, Collection<ScopedParticipant> parties, Set<Scope> scopes) {
+        boolean participates = parties.stream().anyMatch(party -> party.node().equals(self));
+        boolean withoutScope = false;
+        boolean earlierRelease = false;
+        Set<String> conflicts = new TreeSet<>();
+        Set<NodeId> unknown = new TreeSet<>();
+        for (ScopedParticipant party : parties) {
+            Scope scope = party.scope();
+            if (scope.name().isPresent()) {
+                continue;
+            }
+            withoutScope = true;
+            if (!shares(local, scope, scopes)) {
+                continue;
+            }
+            earlierRelease |= party.earlierRelease();
+            if (participates && local.name().isEmpty() && local.isOtherApplication(scope)) {
+                conflicts.add(scope.application().orElseThrow());
+            } else if (participates
+                    && local.name().isPresent()
+                    && scope.application().isEmpty()) {
+                unknown.add(party.node());
+            }
+        }
+        return new NameSharing(
+                withoutScope,
+                earlierRelease,
+                Collections.unmodifiableSet(conflicts),
+                Collections.unmodifiableSet(unknown));
+    }
+
+    /**
+     * Whether two nodes share the name. A scope of several applications includes the nodes without a scope of each of
+     * them, so that all its nodes see the same participants.
+     *
+     * @param scopes those of all participants that are present
+     */
+    static boolean shares(Scope one, Scope other, Set<Scope> scopes) {
+        if (one.shares(other)) {
+            return true;
+        }
+        if (one.name().isPresent() == other.name().isPresent()) {
+            return false;
+        }
+        Scope with = one.name().isPresent() ? one : other;
+        Scope without = one.name().isPresent() ? other : one;
+        return scopes.stream().anyMatch(scope -> scope.name().equals(with.name()) && scope.shares(without));
+    }
+}

@@ -1,0 +1,119 @@
+package io.barrel.p2p.internal.state.claim;
+
+/**
+ * Holds back claims after a start until this node knows enough of the cluster. A starting node knows only itself:
+ * without this gate, all nodes that start together would claim the same seat. On the loop.
+ */
+final class StartupGate {
+
+    /**
+     * How long membership must have been stable before this node claims something: the nodes of a starting cluster
+     * discover each other in that time.
+     */
+    private static final long STABLE_MILLIS = 1_000;
+
+    /** How often {@link #check} is called until the gate is open. */
+    static final long CHECK_MILLIS = 250;
+
+    /** If its neighbours do not answer, a node claims something after this many times the timeout. */
+    private static final int TIMEOUT_FACTOR = 3;
+
+    private final long timeoutMillis;
+    private long startedAt;
+    private long changedAt;
+    private long syncsBefore;
+    private int neighbours;
+
+    /** Since when there is a neighbour; {@link Long#MAX_VALUE} while there is none. */
+    private long linkedSince = Long.MAX_VALUE;
+
+    private boolean started;
+
+    /** Whether this node has left the cluster. */
+    private boolean left;
+
+    private boolean open;
+
+    /** Whether there is nobody to wait for. */
+    private boolean alone;
+
+    /**
+     * Creates a closed gate. Without neighbours, it opens after the timeout.
+     */
+    StartupGate(long timeoutMillis) {
+        this.timeoutMillis = timeoutMillis;
+    }
+
+    void onNeighbourUp(long syncs, long now) {
+        alone = false;
+        if (neighbours++ == 0) {
+            linkedSince = now;
+        }
+        if (left) {
+            left = false;
+            begin(syncs, now);
+        }
+    }
+
+    void onNeighbourDown() {
+        neighbours = Math.max(0, neighbours - 1);
+        if (neighbours == 0) {
+            linkedSince = Long.MAX_VALUE;
+        }
+    }
+
+    /**
+     * Since when others can contradict this node; {@link Long#MAX_VALUE} while it has no neighbour.
+     */
+    long linkedSince() {
+        return linkedSince;
+    }
+
+    /** There is no contact, and no other node is about to dial this one: there is nobody to wait for. */
+    void onAlone() {
+        alone = true;
+    }
+
+    /** A member joined, left, or is suspected. */
+    void onMemberChanged(long now) {
+        changedAt = now;
+    }
+
+    /** This node leaves the cluster. The wait begins again with its next neighbour. */
+    void onLeave() {
+        left = true;
+        open = false;
+    }
+
+    private void begin(long syncs, long now) {
+        started = true;
+        startedAt = now;
+        changedAt = now;
+        syncsBefore = syncs;
+    }
+
+    boolean isOpen() {
+        return open;
+    }
+
+    /**
+     * Checks whether the gate can open.
+     *
+     * @param syncs how many anti-entropy sessions have completed
+     * @return true once, when it opens
+     */
+    boolean check(long syncs, long now) {
+        if (!started) {
+            begin(syncs, now);
+        }
+        if (open || left) {
+            return false;
+        }
+        long waited = now - startedAt;
+        boolean stable = now - changedAt >= STABLE_MILLIS || waited >= timeoutMillis;
+        open = (syncs > syncsBefore && stable)
+                || (neighbours == 0 && (alone || waited >= timeoutMillis))
+                || waited >= TIMEOUT_FACTOR * timeoutMillis;
+        return open;
+    }
+}

@@ -1,0 +1,33 @@
+package io.barrel.p2p.internal.state.eviction;
+
+import io.barrel.p2p.cache.EvictionListener;
+import io.barrel.p2p.cache.Evictions;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.event.Subscription;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What the starter's caches need beyond {@link Evictions}: conditional evictions, and those of all caches. Any thread. */
+public interface EvictionBus {
+
+    /** The cache name that stands for all caches. */
+    String ALL_CACHES = "barrel_p2p:all";
+
+    /**
+     * Stands for all keys that release e3651f1 hashes differently. Published, it makes nodes of that release clear the
+     * cache, and other nodes ignore it. Subscribers receive it with each eviction of such a node.
+     */
+    KeyHash LEGACY_KEYS = new KeyHash(-1, -2);
+
+    /**
+     * Sends evictions to the other nodes. If this node is stopped or overloaded, they clear the cache instead.
+     *
+     * @param evictions at least one, all of the same cache; the meters count them as one
+     */
+    void publish(List<Eviction> evictions);
+
+    /**
+     * Receives the evictions of other nodes from all caches, on the thread that calls each {@link EvictionListener}.
+     */
+    Subscription subscribe(Consumer<Eviction> subscriber);
+}

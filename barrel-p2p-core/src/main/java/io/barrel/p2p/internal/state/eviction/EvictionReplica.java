@@ -1,0 +1,311 @@
+package io.barrel.p2p.internal.state.eviction;
+
+import io.barrel.p2p.cache.CachesEmptied;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.Replica;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.MalformedInputException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest evictions from the caches of the cluster (docs/protocol.md, Evictions). Each node writes entries of its
+ * own. So if two nodes evict the same key at the same time, a third one gets both evictions, whatever their clocks say.
+ */
+public final class EvictionReplica implements ReplicatedState {
+
+    /** The name of this replicated state. */
+    public static final String NAME = "barrel_p2p:caches";
+
+    /** After this, an eviction is forgotten. */
+    static final long RETENTION_MILLIS = 300_000;
+
+    /**
+     * Nodes that were partitioned from each other for this time may have missed evictions. It is less than
+     * {@link #RETENTION_MILLIS}, because clocks differ and an absence is detected late.
+     */
+    public static final long PARTITION_MILLIS = RETENTION_MILLIS / 2;
+
+    /**
+     * With this many entries, about 25 MB, nodes evict all keys of a cache in place of one, which needs one entry for
+     * each cache.
+     */
+    static final int MAX_ENTRIES = 100_000;
+
+    private static final long CHECK_MILLIS = 30_000;
+
+    /** Stands for all keys, where the entry without a key is one for nodes of e3651f1 only. */
+    private static final KeyHash ALL_KEYS = new KeyHash(-1, -1);
+
+    /** Answers evictions after this node has left: it has no neighbours that would pass them on. */
+    private static final CommandResult LEFT = CommandResult.refused("this node has left the cluster");
+
+    private final StatePorts ports;
+    private final Scope scope;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final EvictionPolicy policy;
+    private final Replica replica;
+    private final int maxEntries;
+    private final HealDetector healDetector = new HealDetector(PARTITION_MILLIS);
+    private final BroadcastCoalescer broadcasts;
+    private final List<Eviction> received = new ArrayList<>();
+    private long incarnation;
+    private long now;
+    private long wall;
+    private long cleanSince;
+    private long forwardedUntil = Long.MIN_VALUE;
+    private long wakeAt = Long.MAX_VALUE;
+    private boolean begun;
+    private boolean watching;
+    private boolean syncing;
+    private boolean left;
+
+    /** Creates it without evictions. */
+    public EvictionReplica(
+            ReplicaConfig config,
+            Scope scope,
+            StatePorts ports,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        this(config, scope, ports, effects, MAX_ENTRIES);
+    }
+
+    /** With fewer entries, for tests. */
+    EvictionReplica(
+            ReplicaConfig config,
+            Scope scope,
+            StatePorts ports,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects,
+            int maxEntries) {
+        this.scope = scope;
+        this.ports = ports;
+        this.effects = effects;
+        this.maxEntries = maxEntries;
+        this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.EVICTIONS, effects::emit);
+        this.incarnation = ports.incarnation();
+        this.policy = new EvictionPolicy(ports.clock(), ports.wallMillis());
+        this.replica = new Replica(config, policy, ports.random(), effects.nested(this::onReplicaOutput));
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String capability() {
+        return ClaimReplica.CAPABILITY;
+    }
+
+    @Override
+    public boolean hasCompletedSync() {
+        return replica.sessionsCompleted() > 0;
+    }
+
+    /** Equal on nodes that hold the same. */
+    public long digest() {
+        return replica.digest();
+    }
+
+    /** How many entries it holds. */
+    int size() {
+        return replica.size();
+    }
+
+    @Override
+    public void handle(StateInput input, long when) {
+        checkClocks(when);
+        if (input instanceof ReplicaInput.Delta delta) {
+            // Includes entries that are refused because of clock skew: an extra eviction is harmless.
+            delta.entries().forEach(this::onEntry);
+            replica.handle(delta, now);
+        } else if (input instanceof ReplicaInput of) {
+            left &= !(input instanceof ReplicaInput.NeighborUp);
+            syncing = true;
+            replica.handle(of, now);
+            syncing = false;
+        } else if (input instanceof StateInput.Execute submitted) {
+            effects.emit(new PartOutput.Answered(submitted.command(), apply(submitted.command())));
+        } else if (input instanceof StateInput.MemberChanged member) {
+            if (healDetector.onMemberChanged(
+                    member.node(), ports.roster().apply(member.node()), cleanSince, now, wall)) {
+                reportMissed(CachesEmptied.APART);
+            }
+        } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
+            incarnation = reincarnated.incarnation();
+            if (reincarnated.clockSetBack()) {
+                rewriteFutureDated();
+            }
+        } else if (input instanceof StateInput.WakeUp) {
+            wakeAt = Long.MAX_VALUE;
+        } else if (input instanceof StateInput.Leaving) {
+            left = true;
+            broadcasts.resetThrottle();
+        } else if (input instanceof StateInput.KeepTombstones || input instanceof StateInput.Notified) {
+            // Evictions are forgotten after a fixed time, and depend on no other part.
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+        long nextFlush = broadcasts.flushThrottled(now);
+        if (!received.isEmpty()) {
+            effects.emit(new PartOutput.Notify(new EvictionNotice.Received(List.copyOf(received))));
+            received.clear();
+        }
+        scheduleWakeup(nextFlush);
+    }
+
+    /** Checks both clocks for a pause: the monotonic one may stop while its machine is suspended. */
+    private void checkClocks(long when) {
+        long wallBefore = wall;
+        long before = now;
+        now = when;
+        wall = ports.wallMillis().getAsLong();
+        if (!begun) {
+            begun = true;
+            cleanSince = now;
+        } else if (watching && Math.max(now - before, wall - wallBefore) >= PARTITION_MILLIS) {
+            reportMissed(CachesEmptied.PAUSED);
+        }
+    }
+
+    private void reportMissed(String cause) {
+        cleanSince = now;
+        if (watching) {
+            effects.emit(new PartOutput.Notify(new EvictionNotice.Missed()));
+            effects.emit(new PartOutput.Emit(new CachesEmptied(cause)));
+        }
+    }
+
+    private CommandResult apply(StateCommand command) {
+        if (command instanceof EvictionCommand.Evict evict) {
+            evict.evictions().forEach(eviction -> write(eviction, scope));
+            return left ? LEFT : CommandResult.DONE;
+        }
+        if (command instanceof EvictionCommand.Forward forward) {
+            forwardedUntil = now + RETENTION_MILLIS;
+            write(forward.eviction(), null);
+            return CommandResult.DONE;
+        }
+        if (command instanceof EvictionCommand.Watch) {
+            watching = true;
+            return CommandResult.DONE;
+        }
+        throw new UnhandledCaseException(command);
+    }
+
+    /** @param of the scope of the writer; null if it is not known, nor its release */
+    private void write(Eviction eviction, @Nullable Scope of) {
+        boolean legacyOnly = eviction.isOfLegacyKeys();
+        boolean isFull = replica.size() >= maxEntries && held(eviction) == null;
+        Eviction sent = isFull || legacyOnly ? Eviction.ofAll(eviction.cache()) : eviction;
+        ReplicaEntry before = held(sent);
+        // Some nodes may not have the entry yet that this one replaces. They must still evict all that it said.
+        if (legacyOnly && before != null) {
+            keepForCurrentNodes(before, sent.cache());
+        }
+        boolean isForAll = now < forwardedUntil && before != null && ByteString.EMPTY.equals(before.value());
+        put(
+                sent,
+                of == null || isForAll ? ByteString.EMPTY : new EvictionValue(of, sent.unless(), legacyOnly).encode());
+    }
+
+    private void keepForCurrentNodes(ReplicaEntry ofAll, String cache) {
+        EvictionValue value = EvictionValue.decode(ofAll.value());
+        if (value == null || !value.legacyOnly()) {
+            put(new Eviction(cache, ALL_KEYS), value == null ? ByteString.EMPTY : value.encode());
+        }
+    }
+
+    private void put(Eviction eviction, ByteString value) {
+        ReplicaEntry entry = new OwnedEntry(
+                        eviction.subject(),
+                        ports.self(),
+                        incarnation,
+                        ports.clock().now(),
+                        value)
+                .encode();
+        replica.handle(new ReplicaInput.Put(entry), now);
+        broadcasts.add(entry);
+    }
+
+    private @Nullable ReplicaEntry held(Eviction eviction) {
+        return replica.get(OwnedEntry.key(eviction.subject(), ports.self()));
+    }
+
+    /** Writes entries of this node again that others have refused, because its clock was ahead. */
+    private void rewriteFutureDated() {
+        List<ReplicaEntry> ahead = new ArrayList<>();
+        replica.forEach(entry -> {
+            if (policy.isAhead(entry.version())) {
+                ahead.add(entry);
+            }
+        });
+        for (ReplicaEntry entry : ahead) {
+            replica.discard(entry.key(), now);
+            OwnedEntry owned = OwnedEntry.decode(entry);
+            if (owned.owner().equals(ports.self())) {
+                put(Eviction.of(owned.name()), Objects.requireNonNullElse(owned.value(), ByteString.EMPTY));
+            }
+        }
+    }
+
+    private void onEntry(ReplicaEntry entry) {
+        try {
+            OwnedEntry owned = OwnedEntry.decode(entry);
+            Eviction named = Eviction.of(owned.name());
+            KeyHash key = ALL_KEYS.equals(named.key()) ? null : named.key();
+            EvictionValue value = EvictionValue.decode(owned.value());
+            if (value == null) {
+                received.addAll(new Eviction(named.cache(), key).ofUnknownRelease());
+            } else if (!value.legacyOnly() && scope.shares(value.scope())) {
+                received.add(new Eviction(named.cache(), key, value.unless()));
+            }
+        } catch (MalformedInputException e) {
+            // The replica refuses it, and says so.
+        }
+    }
+
+    private void onReplicaOutput(ReplicaOutput output) {
+        if (output instanceof ReplicaOutput.Changed changed) {
+            ReplicaEntry entry = changed.after();
+            if (syncing && entry != null) {
+                onEntry(entry);
+            }
+        } else if (output instanceof ReplicaOutput.Broadcast) {
+            // It is sent together with others: see write.
+        } else if (output instanceof PartOutput of) {
+            effects.emit(of);
+        } else if (output instanceof ReplicaOutput.Refused refused) {
+            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    private void scheduleWakeup(long nextFlush) {
+        long next = Math.min(nextFlush, watching ? now + CHECK_MILLIS : Long.MAX_VALUE);
+        if (next < wakeAt) {
+            wakeAt = next;
+            effects.emit(new PartOutput.Wake(Math.max(0, next - now)));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.barrel.p2p.internal.state.eviction;
+
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.scope.ScopeCodec;
+import io.barrel.p2p.scope.Scope;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of an entry of {@link EvictionReplica} (docs/protocol.md, Evictions). Release e3651f1 writes none, and ignores it.
+ *
+ * @param scope that of the writer
+ * @param unless as in {@link Eviction}
+ * @param legacyOnly whether only nodes of e3651f1 evict
+ */
+record EvictionValue(Scope scope, @Nullable KeyHash unless, boolean legacyOnly) {
+
+    private static final byte ALWAYS = 0;
+    private static final byte UNLESS = 1;
+    private static final byte LEGACY_ONLY = 2;
+    private static final int UNLESS_BYTES = 1 + 2 * Long.BYTES;
+
+    ByteString encode() {
+        ByteBuffer head = ByteBuffer.allocate(UNLESS_BYTES);
+        if (unless == null) {
+            head.put(legacyOnly ? LEGACY_ONLY : ALWAYS);
+        } else {
+            head.put(UNLESS).putLong(unless.high()).putLong(unless.low());
+        }
+        return ByteString.copyFrom(head.flip()).concat(ScopeCodec.encode(scope));
+    }
+
+    /** Null if there is no value, or none of a known kind. Such an eviction is unconditional, and for all nodes. */
+    static @Nullable EvictionValue decode(@Nullable ByteString bytes) {
+        if (bytes == null || bytes.isEmpty()) {
+            return null;
+        }
+        ByteBuffer buffer = bytes.asReadOnlyByteBuffer();
+        byte kind = buffer.get();
+        if (kind == UNLESS && bytes.size() >= UNLESS_BYTES) {
+            KeyHash unless = new KeyHash(buffer.getLong(), buffer.getLong());
+            return new EvictionValue(ScopeCodec.decodeOrNone(bytes.substring(UNLESS_BYTES)), unless, false);
+        }
+        return kind == ALWAYS || kind == LEGACY_ONLY
+                ? new EvictionValue(ScopeCodec.decodeOrNone(bytes.substring(1)), null, kind == LEGACY_ONLY)
+                : null;
+    }
+}

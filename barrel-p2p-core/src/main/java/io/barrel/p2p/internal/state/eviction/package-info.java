@@ -1,0 +1,5 @@
+/** Cache evictions. */
+@NullMarked
+package io.barrel.p2p.internal.state.eviction;
+
+import org.jspecify.annotations.NullMarked;

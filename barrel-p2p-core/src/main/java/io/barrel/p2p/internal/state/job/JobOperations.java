@@ -1,0 +1,85 @@
+package io.barrel.p2p.internal.state.job;
+
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.task.AttemptFailover;
+import io.barrel.p2p.internal.state.task.AttemptState;
+import io.barrel.p2p.internal.state.task.JobControlState;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.Redefinition;
+import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
+import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.JobOperationException.Reason;
+import io.barrel.p2p.schedule.JobRun;
+import java.util.List;
+
+/** Applies operator commands (run, interrupt, pause, resume) on any node, by writing the job's entry. On the loop. */
+public record JobOperations(StatePorts ports, ScheduleEntryTable table, ClaimView claims) {
+
+    /** What an operator can ask for. */
+    public enum Operation {
+        RUN,
+        INTERRUPT,
+        PAUSE,
+        RESUME
+    }
+
+    CommandResult apply(String job, Operation operation) {
+        JobState state = table.state(job);
+        if (!table.isSynchronized()) {
+            return Reason.NOT_SYNCHRONIZED.answer();
+        }
+        if (state == null) {
+            return Reason.UNKNOWN_JOB.answer();
+        }
+        List<Participant> nodes = claims.group(JobScheduler.NAMES.group(job)).participants();
+        long now = ports.wallMillis().getAsLong();
+        return switch (operation) {
+            case RUN -> nodes.isEmpty() ? Reason.NO_NODE.answer() : run(job, state, now);
+            case INTERRUPT -> table.requestInterrupt(job);
+            case PAUSE ->
+                nodes.stream().anyMatch(AttemptFailover::isEarlierRelease)
+                        ? Reason.EARLIER_RELEASE.answer()
+                        : pause(job, state, true, now);
+            case RESUME -> pause(job, state, false, now);
+        };
+    }
+
+    private CommandResult run(String job, JobState state, long now) {
+        if (state.isRunning()) {
+            return Reason.RUNNING.answer();
+        }
+        OccurrenceState occurrence = state.occurrence();
+        boolean paused = state.control().paused();
+        if (!state.isAwaitingRetry()) {
+            if (!paused
+                    && occurrence.scheduledFor() != 0
+                    && occurrence.scheduledFor() - now < TickPlan.MIN_INTERVAL_MILLIS) {
+                // That tick is the run: two occurrences cannot be so close.
+                return CommandResult.DONE;
+            }
+            JobRun last = state.last();
+            long id = last != null && last.scheduledFor().toEpochMilli() == now ? now + 1 : now;
+            occurrence = OccurrenceState.of(id, paused ? 0 : occurrence.scheduledFor(), occurrence.missed());
+        }
+        table.declare(
+                job,
+                state.with(state.previous(), occurrence)
+                        .with(state.control().withRequested(occurrence.scheduledFor()))
+                        .retried(now, AttemptState.NONE));
+        return CommandResult.DONE;
+    }
+
+    private CommandResult pause(String job, JobState state, boolean paused, long now) {
+        JobControlState control = state.control();
+        if (paused) {
+            table.declare(job, state.with(control.withPaused(true, control.paused() ? control.pauseChangedAt() : now)));
+        } else if (control.paused()) {
+            table.declare(job, Redefinition.fromNow(state.with(control.withPaused(false, now)), now));
+        }
+        return CommandResult.DONE;
+    }
+}

@@ -1,0 +1,360 @@
+package io.barrel.p2p.internal.state.job;
+
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.GroupNames;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.internal.state.task.AttemptFailover;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LocalRuns;
+import io.barrel.p2p.internal.state.task.LocalTask;
+import io.barrel.p2p.internal.state.task.PreviousRecurrence;
+import io.barrel.p2p.internal.state.task.Redefinition;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskRunner;
+import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.Schedules;
+import io.barrel.p2p.wire.NodeId;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules the jobs of this node. For each job whose seat this node holds, it starts the occurrences that are due,
+ * and retries those that other nodes did not finish. On the loop.
+ */
+public final class JobScheduler {
+
+    /** The names of the groups whose participants may run a job. */
+    public static final GroupNames NAMES = new GroupNames("job:", "a job", Schedules.MAX_NAME);
+
+    /** How often a node on standby checks whether others still have the job. */
+    private static final long CHECK_MILLIS = 1_000;
+
+    /** See {@link LocalJob#reassertUntil}. */
+    private static final long REASSERT_MILLIS = 60_000;
+
+    private static final ClaimOptions SEAT =
+            new ClaimOptions(1, Placement.SPREAD, false, AttemptFailover.PRIORITY, false, 1, 0);
+
+    private final StatePorts ports;
+    private final ScheduleEntryTable table;
+    private final ClaimView claims;
+    private final DeadlineQueue<String> deadlines;
+    private final Consumer<PartOutput> outputs;
+    private final TaskRunner taskRunner;
+    private final DisabledJobs turnedOff;
+
+    /** The state before a new revision, for jobs that have not been reviewed since. */
+    private final Map<String, JobState> replaced = new HashMap<>();
+
+    private final Map<String, LocalJob> jobs = new TreeMap<>();
+    private boolean retiring;
+    private boolean suspended;
+    private long now;
+
+    public JobScheduler(
+            StatePorts ports,
+            long maxSkewMillis,
+            ScheduleEntryTable table,
+            ClaimView claims,
+            LocalRuns runs,
+            DeadlineQueue<String> deadlines,
+            Consumer<PartOutput> outputs) {
+        this.ports = ports;
+        this.table = table;
+        this.claims = claims;
+        this.deadlines = deadlines;
+        this.outputs = outputs;
+        this.taskRunner = new TaskRunner(
+                ports,
+                maxSkewMillis,
+                table,
+                claims.pauseDetector(),
+                runs,
+                deadlines,
+                new AttemptFailover(ports, claims, NAMES::group, outputs),
+                this::requestPlan,
+                outputs);
+        this.turnedOff = new DisabledJobs(ports, table, claims, deadlines);
+    }
+
+    /** Sets the monotonic time of the current input, in milliseconds. */
+    public void setNow(long when) {
+        now = when;
+        taskRunner.setNow(when);
+    }
+
+    /** Runs the jobs whose seats this node holds. */
+    public TaskRunner taskRunner() {
+        return taskRunner;
+    }
+
+    public void declare(ScheduleCommand.Declare declare) {
+        TaskDefinition declaration = declare.declaration();
+        LocalJob job = jobs.computeIfAbsent(declare.job(), name -> {
+            LocalJob added = new LocalJob(name, declaration);
+            added.delayed = declare.initialDelayMillis() != 0;
+            added.readyAt = now + declare.initialDelayMillis();
+            added.readyAtWall = wall() + declare.initialDelayMillis();
+            return added;
+        });
+        job.timeoutMillis = declare.timeoutMillis();
+        if (!job.declaration.equals(declaration)) {
+            job.declaration = declaration;
+            job.reconciled = false;
+        }
+    }
+
+    /** Whether the application on this node has any job. */
+    public boolean hasAny() {
+        return !jobs.isEmpty();
+    }
+
+    /** Whether the application on this node has that job. */
+    public boolean has(String name) {
+        return jobs.containsKey(name);
+    }
+
+    private long wall() {
+        return ports.wallMillis().getAsLong();
+    }
+
+    public void turnOff(String name, boolean off) {
+        turnedOff.set(name, off, now);
+    }
+
+    /** Whether somebody has paused a job or turned it off, so that it needs no node. */
+    public boolean isStopped(String name) {
+        JobState state = table.state(name);
+        return state != null && (state.control().off() || state.control().paused());
+    }
+
+    public CommandResult operate(ScheduleCommand.Operate command) {
+        return new JobOperations(ports, table, claims).apply(command.job(), command.operation());
+    }
+
+    /** An entry has replaced one with that state. */
+    public void onEntryReplaced(ScheduleEntry entry, @Nullable JobState before) {
+        JobState state = entry.state();
+        replaced.remove(entry.name());
+        if (before == null || state == null) {
+            return;
+        }
+        if (entry.step() == 0 && !entry.writer().equals(ports.self())) {
+            replaced.put(entry.name(), before);
+        }
+        if (before.control().paused() && state.control().pauseChangedAt() == 0) {
+            outputs.accept(new PartOutput.Notify(new ScheduleNotice.PauseLost(entry.name(), entry.writer())));
+        }
+    }
+
+    public void withdraw(String name) {
+        LocalJob job = jobs.remove(name);
+        if (job != null) {
+            leaveGroup(job);
+        }
+    }
+
+    /** This node got or lost the seat of a job. Returns whether it has that job. */
+    public boolean onSeatChanged(String name, boolean held) {
+        LocalJob job = jobs.get(name);
+        if (job != null) {
+            taskRunner.onSeatChanged(job, held);
+        }
+        return job != null;
+    }
+
+    /** Begins no more runs, and leaves the jobs to other nodes. */
+    public void retire() {
+        retiring = true;
+        jobs.values().forEach(this::leaveGroup);
+    }
+
+    /** Leaves the jobs to other nodes while this one cannot hold their state. Returns the jobs of this node. */
+    public Set<String> suspend(boolean isSuspended) {
+        suspended = isSuspended;
+        if (suspended) {
+            jobs.values().forEach(this::leaveGroup);
+        }
+        return jobs.keySet();
+    }
+
+    /** The jobs whose seat this node holds. */
+    public Set<String> heldJobs() {
+        Set<String> held = new LinkedHashSet<>();
+        jobs.values().stream().filter(job -> job.held).forEach(job -> held.add(job.name));
+        return held;
+    }
+
+    /** Reviews a job: joins its group, and runs it if it is due here. */
+    public void review(String name) {
+        restore(name);
+        taskRunner.reconcile(name);
+        LocalJob job = jobs.get(name);
+        if (job == null) {
+            turnedOff.review(name, now);
+        } else if (!retiring && !suspended && isReady(job)) {
+            participate(job);
+            if (job.held) {
+                clearOffFlag(name);
+                taskRunner.runIfDue(job);
+            } else if (job.joined) {
+                taskRunner.runIfAssigned(job);
+            }
+        }
+    }
+
+    /** Restores the progress that the writer of a new revision had not received. */
+    private void restore(String name) {
+        JobState before = replaced.remove(name);
+        JobState state = table.state(name);
+        JobState restored = before == null || state == null ? null : Redefinition.restoredJob(before, state, wall());
+        if (restored != null) {
+            table.update(name, restored);
+        }
+    }
+
+    /** A node that could not see this one has marked the job as off. */
+    private void clearOffFlag(String name) {
+        JobState state = table.state(name);
+        if (state != null && state.control().off() && table.isSynchronized()) {
+            table.update(name, state.with(state.control().withOff(false)));
+        }
+    }
+
+    /** During its initial delay this node is among those that have the job, but takes no seat. */
+    private boolean isReady(LocalJob job) {
+        if (!job.delayed) {
+            return true;
+        }
+        long left = Math.min(job.readyAt - now, job.readyAtWall - wall());
+        if (left <= 0) {
+            job.delayed = false;
+            abstain(job, 0);
+            return true;
+        }
+        if (!job.joined) {
+            joinGroup(job);
+            abstain(job, job.readyAt - now);
+        }
+        deadlines.add(job.name, now + Math.min(left, CHECK_MILLIS));
+        return false;
+    }
+
+    private void abstain(LocalJob job, long millis) {
+        if (job.joined && !job.held) {
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(NAMES.group(job.name), millis)));
+        }
+    }
+
+    private void participate(LocalJob job) {
+        ScheduleEntry entry = table.entry(job.name);
+        JobState state = table.state(job.name);
+        boolean same = state == null || state.declaration().equals(job.declaration);
+        if (entry != null && !same && job.reconciled && now < job.reassertUntil && isOutdated(job, entry.writer())) {
+            job.reconciled = false;
+            job.reasserted = true;
+        }
+        if (state != null && (!same || state.control().off()) && !job.reconciled) {
+            if (table.isSynchronized()) {
+                job.reassertUntil = job.reasserted ? Long.MIN_VALUE : now + REASSERT_MILLIS;
+                redeclare(job, state, wall());
+                same = true;
+            } else {
+                deadlines.add(job.name, now + TaskRunner.RECHECK_MILLIS);
+            }
+        }
+        job.reconciled |= state != null && same && table.isSynchronized();
+        if (state == null || same || !job.reconciled) {
+            job.standby = null;
+            joinGroup(job);
+        } else {
+            standBy(job, state);
+        }
+    }
+
+    /** A node of e3651f1 that has never had a peer answers the first other definition with its own. */
+    private boolean isOutdated(LocalJob job, NodeId writer) {
+        List<Participant> nodes = claims.group(NAMES.group(job.name)).participants();
+        return isStartedEarlier(writer)
+                && nodes.stream()
+                        .filter(other -> !other.node().equals(ports.self()))
+                        .allMatch(other -> other.node().equals(writer)
+                                ? AttemptFailover.isEarlierRelease(other)
+                                : !AttemptFailover.isEarlierRelease(other) || isStartedEarlier(other.node()));
+    }
+
+    private boolean isStartedEarlier(NodeId node) {
+        MemberLiveness standing = ports.roster().apply(node);
+        return standing != null && standing.incarnation() < ports.incarnation();
+    }
+
+    /** Another node has written a later definition. The nodes that have it run the job, as long as there are any. */
+    private void standBy(LocalJob job, JobState state) {
+        leaveGroup(job);
+        JobStandby standby = job.standby == null ? new JobStandby(ports) : job.standby;
+        job.standby = standby;
+        if (standby.hasExpired(claims.group(NAMES.group(job.name)).participants(), now) && table.isSynchronized()) {
+            redeclare(job, state, standby.resumesFrom(state));
+            joinGroup(job);
+            return;
+        }
+        deadlines.add(job.name, now + CHECK_MILLIS);
+    }
+
+    /** Writes the definition of this node, whose ticks count from that time on. */
+    private void redeclare(LocalJob job, JobState state, long since) {
+        job.reconciled = true;
+        JobState declared = Redefinition.declared(state, job.declaration, since);
+        table.declare(
+                job.name,
+                state.control().off()
+                        ? Redefinition.fromNow(declared.with(declared.control().withOff(false)), wall())
+                        : declared);
+    }
+
+    private void joinGroup(LocalJob job) {
+        if (!job.joined) {
+            job.joined = true;
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Enter(NAMES.group(job.name), SEAT, false)));
+        }
+    }
+
+    private void leaveGroup(LocalJob job) {
+        if (job.joined) {
+            job.joined = false;
+            taskRunner.onSeatChanged(job, false);
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Quit(NAMES.group(job.name))));
+        }
+    }
+
+    /** The client has computed the plan of a job; null if it could not. */
+    public void onPlanned(String name, long after, @Nullable TickPlan plan) {
+        LocalJob job = jobs.get(name);
+        if (job != null) {
+            taskRunner.onPlanned(job, after, plan);
+        }
+    }
+
+    private void requestPlan(LocalTask job, long after, long wallMillis) {
+        JobState state = table.state(job.name);
+        PreviousRecurrence former =
+                state == null || after == 0 ? null : state.control().previousRecurrence();
+        outputs.accept(new PartOutput.Notify(new ScheduleNotice.PlanRequested(job.name, after, wallMillis, former)));
+    }
+}

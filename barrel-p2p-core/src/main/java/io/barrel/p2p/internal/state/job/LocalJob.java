@@ -1,0 +1,39 @@
+package io.barrel.p2p.internal.state.job;
+
+import io.barrel.p2p.internal.state.task.LocalTask;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import org.jspecify.annotations.Nullable;
+
+/** A job registered on this node, and its participation in the group of nodes that may run it. On the loop. */
+final class LocalJob extends LocalTask {
+
+    /**
+     * Whether this node's definition was compared with that of others. From then on, another definition is a later one.
+     */
+    boolean reconciled;
+
+    /** Whether this node takes part in the group. */
+    boolean joined;
+
+    /** Null unless this node is on standby because of a later definition. */
+    @Nullable
+    JobStandby standby;
+
+    /** Until when this node writes its definition once more if a node that was started earlier replaces it. */
+    long reassertUntil = Long.MIN_VALUE;
+
+    /** Whether it has done that. */
+    boolean reasserted;
+
+    /** Whether the initial delay lasts. */
+    boolean delayed;
+
+    /** When it ends, by the monotonic clock and by the wall clock. The earlier counts: a test kit sets only the latter. */
+    long readyAt;
+
+    long readyAtWall;
+
+    LocalJob(String name, TaskDefinition declaration) {
+        super(name, declaration);
+    }
+}

@@ -1,0 +1,405 @@
+package io.barrel.p2p.internal.state.reminder;
+
+import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimOptions;
+import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.GroupNames;
+import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.task.AttemptFailover;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LocalRuns;
+import io.barrel.p2p.internal.state.task.LocalTask;
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskRunner;
+import io.barrel.p2p.internal.state.task.TickPlan;
+import io.barrel.p2p.schedule.Reminders;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Schedules the reminders of one topic. If this node has a handler for it, it joins the group of nodes that have one.
+ * A reminder fires on the node that holds its seat. On the loop.
+ */
+public final class ReminderTopic {
+
+    /** The names of the groups whose participants handle a topic. */
+    public static final GroupNames NAMES = new GroupNames("reminder:", "a topic", Reminders.MAX_TOPIC);
+
+    /** How long after its last firing a reminder is archived. */
+    public static final long DONE_MILLIS = 600_000;
+
+    /** How long after it was cancelled. */
+    static final long CANCELLED_MILLIS = 3_600_000;
+
+    /** How long a node that cannot read a recurrence leaves its topic to others. */
+    private static final long UNREADABLE_MILLIS = 600_000;
+
+    /** How many seats share the reminders. */
+    static final int SEATS = 64;
+
+    private static final ClaimOptions OPTIONS =
+            new ClaimOptions(SEATS, Placement.SPREAD, true, AttemptFailover.PRIORITY, false, 1, 10_000);
+
+    private final String name;
+    private final StatePorts ports;
+    private final long maxSkewMillis;
+    private final ScheduleEntryTable entries;
+    private final ClaimView claims;
+    private final LocalRuns runs;
+    private final Consumer<PartOutput> outputs;
+    private final ReminderBacklog backlog;
+    private final TaskRunner taskRunner;
+    private final Set<String> changed = new LinkedHashSet<>();
+
+    /** The reminders that existed when the handler was registered and have not been reviewed since. */
+    private Iterator<String> unreviewed = Collections.emptyIterator();
+
+    /** When to review reminders again, by the monotonic clock. */
+    private final DeadlineQueue<String> deadlines = new DeadlineQueue<>(Comparator.naturalOrder());
+
+    /** The reminders that are not due yet, by the wall clock. Empty without a handler. */
+    private DeadlineQueue<String> upcoming = new DeadlineQueue<>(Comparator.naturalOrder());
+
+    /** The reminders that are due, or run anywhere. Empty without a handler. */
+    private final Map<String, DueReminder> due = new LinkedHashMap<>();
+
+    /** Since when this node holds a seat; {@link Long#MAX_VALUE} if it does not. */
+    private final long[] heldSince = new long[SEATS];
+
+    private boolean handled;
+    private long timeoutMillis;
+    private long now;
+
+    /** How many reminders are pending or running. */
+    private int unfinished;
+
+    /** The same, including those that have failed. */
+    private int pending;
+
+    /** Those whose handlers are running on any node. */
+    private final Set<String> running = new HashSet<>();
+
+    /** A reminder that is due or runs. */
+    private static final class DueReminder extends LocalTask {
+
+        final int seat;
+
+        /** Whether it was taken from the backlog. */
+        boolean admitted;
+
+        DueReminder(String name, TaskDefinition declaration) {
+            super(name, declaration);
+            this.seat = seat(name);
+        }
+    }
+
+    ReminderTopic(
+            String name,
+            StatePorts ports,
+            long maxSkewMillis,
+            ScheduleEntryTable entries,
+            ClaimView claims,
+            LocalRuns runs,
+            ReminderBacklog backlog,
+            Consumer<PartOutput> outputs) {
+        this.name = name;
+        this.ports = ports;
+        this.maxSkewMillis = maxSkewMillis;
+        this.entries = entries;
+        this.claims = claims;
+        this.runs = runs;
+        this.backlog = backlog;
+        this.outputs = outputs;
+        this.taskRunner = new TaskRunner(
+                ports,
+                maxSkewMillis,
+                entries,
+                claims.pauseDetector(),
+                runs,
+                deadlines,
+                new AttemptFailover(ports, claims, reminder -> NAMES.group(name), outputs),
+                this::requestPlan,
+                outputs);
+        loseSeats();
+    }
+
+    /** How long all nodes keep a reminder in that state; 0 until somebody changes it. */
+    static long retentionMillis(JobState state) {
+        if (!state.isFinished() || state.isFailed()) {
+            return 0;
+        }
+        return state.equals(JobState.CANCELLED) ? CANCELLED_MILLIS : DONE_MILLIS;
+    }
+
+    /** The seat that a reminder belongs to. The same on all nodes. */
+    public static int seat(String reminder) {
+        int hash = reminder.hashCode();
+        return (hash ^ hash >>> 16) & (SEATS - 1);
+    }
+
+    /** Sets the monotonic time of the current input, in milliseconds. */
+    void setNow(long when) {
+        now = when;
+        taskRunner.setNow(when);
+    }
+
+    ScheduleEntryTable entries() {
+        return entries;
+    }
+
+    TaskRunner taskRunner() {
+        return taskRunner;
+    }
+
+    /** Whether this object can be forgotten. */
+    boolean isIdle() {
+        return !handled && entries.all().isEmpty() && runs.isIdle();
+    }
+
+    /** Whether it has a handler here, or reminders that are pending or have failed. */
+    boolean isInUse() {
+        return handled || pending > 0;
+    }
+
+    /** This node has a handler, with a timeout for reminders without their own; 0 for none. */
+    void handle(long handlerTimeoutMillis) {
+        timeoutMillis = handlerTimeoutMillis;
+        if (!handled) {
+            handled = true;
+            runs.setInUse(true);
+            unreviewed = entries.all().keySet().iterator();
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Enter(NAMES.group(name), OPTIONS, false)));
+        }
+    }
+
+    /** The handler of this node was closed, or the node is about to stop. */
+    void quit() {
+        if (handled) {
+            handled = false;
+            runs.setInUse(false);
+            loseSeats();
+            unreviewed = Collections.emptyIterator();
+            runs.release();
+            backlog.clear();
+            due.clear();
+            upcoming = new DeadlineQueue<>(Comparator.naturalOrder());
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Quit(NAMES.group(name))));
+        }
+    }
+
+    private void loseSeats() {
+        Arrays.fill(heldSince, Long.MAX_VALUE);
+    }
+
+    /** This node got or lost a seat. */
+    void onSeatNotice(SeatNotice notice) {
+        int seat = notice.seat();
+        if (!handled || seat < 0 || seat >= SEATS) {
+            return;
+        }
+        heldSince[seat] = notice instanceof SeatNotice.Granted ? now : Long.MAX_VALUE;
+        for (DueReminder reminder : due.values()) {
+            if (reminder.seat == seat) {
+                taskRunner.onSeatChanged(reminder, false);
+                changed.add(reminder.name);
+            }
+        }
+        if (notice instanceof SeatNotice.Releasing) {
+            // Runs in progress end here. The next holder can see them.
+            outputs.accept(new PartOutput.Order(
+                    new ClaimCommand.ReleasedAll(notice.group(), Map.of(notice.seat(), notice.fence()))));
+        }
+    }
+
+    /** The state of a reminder was replaced. It is null before the first one, and after the last one. */
+    void onStateReplaced(String reminder, @Nullable JobState before, @Nullable JobState after) {
+        unfinished += count(after) - count(before);
+        pending += ReminderScheduler.pendingCount(after) - ReminderScheduler.pendingCount(before);
+        if (after != null && after.isRunning()) {
+            running.add(reminder);
+        } else {
+            running.remove(reminder);
+        }
+        changed.add(reminder);
+    }
+
+    private static int count(@Nullable JobState state) {
+        return state == null || state.isFinished() ? 0 : 1;
+    }
+
+    /** Whether any reminder is pending or running. */
+    boolean hasUnfinished() {
+        return unfinished > 0;
+    }
+
+    /** There are threads for reminders that have waited for one. */
+    void resume(Set<String> reminders) {
+        reminders.forEach(this::review);
+    }
+
+    /** A member joined or left. It may have run a reminder whose seat this node holds. */
+    void onMemberChanged() {
+        backlog.onMemberChanged(now);
+        changed.addAll(running);
+    }
+
+    /** The wall clock was set. */
+    void onWallClockChanged() {
+        changed.addAll(due.keySet());
+    }
+
+    /** The client has computed the plan of a reminder; null if it could not. */
+    void onPlanned(String reminder, long after, @Nullable TickPlan plan) {
+        DueReminder task = due.get(reminder);
+        if (task != null) {
+            taskRunner.onPlanned(task, after, plan);
+            changed.add(reminder);
+        }
+        if (plan == null) {
+            resignSeats();
+        }
+    }
+
+    /** This node cannot read a recurrence. It leaves all reminders to others for a while, if there are any. */
+    private void resignSeats() {
+        String group = NAMES.group(name);
+        boolean others = claims.group(group).participants().stream()
+                .anyMatch(other -> other.eligible() && !other.node().equals(ports.self()));
+        if (handled && others) {
+            outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(group, UNREADABLE_MILLIS)));
+        }
+    }
+
+    /** A handler has ended. */
+    void onRunEnded(String reminder, long scheduledFor, int attempt, RunResult result) {
+        runs.end(reminder, scheduledFor, attempt, result);
+        changed.add(reminder);
+    }
+
+    /**
+     * Reviews reminders that have changed or are due, and then those that were there before the handler.
+     *
+     * @param max how many it may review
+     * @return how many it has reviewed
+     */
+    int review(int max) {
+        deadlines.pollDue(now, max, changed::add);
+        upcoming.pollDue(wall(), max, changed::add);
+        for (String reminder : backlog.pollDue(now)) {
+            DueReminder task = due.get(reminder);
+            if (task != null) {
+                task.admitted = true;
+                changed.add(reminder);
+            }
+        }
+        int reviewed = 0;
+        for (; reviewed < max && !changed.isEmpty(); reviewed++) {
+            String reminder = changed.iterator().next();
+            changed.remove(reminder);
+            review(reminder);
+        }
+        for (; reviewed < max && unreviewed.hasNext(); reviewed++) {
+            review(unreviewed.next());
+        }
+        return reviewed;
+    }
+
+    private void review(String reminder) {
+        taskRunner.reconcile(reminder);
+        JobState state = entries.state(reminder);
+        if (!handled || state == null || state.isFinished()) {
+            upcoming.remove(reminder);
+            removeDue(reminder);
+            runs.remove(reminder);
+        } else if (isUpcoming(state)) {
+            removeDue(reminder);
+            upcoming.remove(reminder);
+            upcoming.add(reminder, state.due());
+        } else {
+            upcoming.remove(reminder);
+            runIfDue(due.computeIfAbsent(reminder, key -> new DueReminder(reminder, state.declaration())), state);
+        }
+    }
+
+    private void removeDue(String reminder) {
+        DueReminder task = due.remove(reminder);
+        if (task != null) {
+            taskRunner.onSeatChanged(task, false);
+            backlog.remove(reminder);
+        }
+    }
+
+    /** Whether it is not due yet. If its last time lies far ahead, a clock was wrong: then it is planned again. */
+    private boolean isUpcoming(JobState state) {
+        long wall = wall();
+        return !state.isStarted() && state.due() > wall && state.previous() <= wall + maxSkewMillis;
+    }
+
+    private void runIfDue(DueReminder task, JobState state) {
+        task.declaration = state.declaration();
+        task.timeoutMillis = task.declaration.timeoutMillis() == 0 ? timeoutMillis : task.declaration.timeoutMillis();
+        long since = heldSince[task.seat];
+        boolean isHeld = since != Long.MAX_VALUE;
+        if (task.held != isHeld) {
+            taskRunner.onSeatChanged(task, isHeld);
+        }
+        if (!isHeld) {
+            taskRunner.runIfAssigned(task);
+            return;
+        }
+        if (now < since + TaskRunner.RECHECK_MILLIS) {
+            // The previous holder may have started it, and that update may arrive later than the seat.
+            deadlines.add(task.name, since + TaskRunner.RECHECK_MILLIS);
+        } else if (!state.isStarted() && !task.admitted && backlog.isOld(state.due())) {
+            backlog.add(task.name);
+        } else {
+            taskRunner.runIfDue(task);
+        }
+    }
+
+    private long wall() {
+        return ports.wallMillis().getAsLong();
+    }
+
+    /** When {@link #review} is to be called next, by the monotonic clock. */
+    long nextReviewAt() {
+        if (!changed.isEmpty() || unreviewed.hasNext()) {
+            return now;
+        }
+        long first = upcoming.nextDeadline();
+        long next = Math.min(deadlines.nextDeadline(), backlog.nextDueAt());
+        return first == Long.MAX_VALUE
+                ? next
+                : Math.min(next, now + Math.min(TaskRunner.MAX_REVIEW_MILLIS, Math.max(0, first - wall())));
+    }
+
+    /** A reminder that does not repeat is planned at once: that needs no code of the application. */
+    private void requestPlan(LocalTask reminder, long after, long wallMillis) {
+        JobState state = entries.state(reminder.name);
+        if (state == null) {
+            return;
+        }
+        long time = state.occurrence().scheduledFor();
+        if (reminder.declaration.recurrence().isEmpty()) {
+            taskRunner.onPlanned(reminder, after, TickPlan.once(reminder.declaration, time, after, wallMillis));
+        } else {
+            outputs.accept(new PartOutput.Notify(
+                    new ReminderPlanRequest(name, reminder.name, reminder.declaration, time, after, wallMillis)));
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Reminders. */
+@NullMarked
+package io.barrel.p2p.internal.state.reminder;
+
+import org.jspecify.annotations.NullMarked;

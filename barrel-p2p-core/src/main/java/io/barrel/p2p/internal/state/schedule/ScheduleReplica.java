@@ -1,0 +1,417 @@
+package io.barrel.p2p.internal.state.schedule;
+
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
+import io.barrel.p2p.internal.protocol.replica.DurableState;
+import io.barrel.p2p.internal.protocol.replica.ImportCommand;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.Replica;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.SnapshotCommand;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.protocol.replica.SyncPorts;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.NameSharing;
+import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.job.JobScheduler;
+import io.barrel.p2p.internal.state.job.JobScopes;
+import io.barrel.p2p.internal.state.job.ScheduleCommand;
+import io.barrel.p2p.internal.state.job.ScheduleNotice;
+import io.barrel.p2p.internal.state.job.ScheduleView;
+import io.barrel.p2p.internal.state.reminder.ReminderCommand;
+import io.barrel.p2p.internal.state.reminder.ReminderImport;
+import io.barrel.p2p.internal.state.reminder.ReminderNames;
+import io.barrel.p2p.internal.state.reminder.ReminderScheduler;
+import io.barrel.p2p.internal.state.reminder.ReminderTopic;
+import io.barrel.p2p.internal.state.reminder.ReminderView;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LocalRuns;
+import io.barrel.p2p.internal.state.task.RunDrainer;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
+import io.barrel.p2p.internal.state.task.TaskRunner;
+import io.barrel.p2p.internal.state.task.ThreadQuota;
+import io.barrel.p2p.internal.state.task.UnattendedDetector;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.schedule.JobFailed;
+import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.schedule.JobUnattended;
+import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.schedule.Schedules;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicates jobs, reminders and their state to every node (docs/protocol.md, Schedules). The node that holds the seat
+ * of a job or a reminder runs it.
+ *
+ * <p>{@link #view} may be called from any thread, everything else only on the loop.
+ */
+public final class ScheduleReplica implements DurableState {
+
+    /** The name of this replicated state. */
+    public static final String NAME = ScheduleCodec.REPLICA;
+
+    /** The shortest time for which a job that no node has is kept. */
+    static final long RETENTION_MILLIS = 7 * 86_400_000L;
+
+    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Replica replica;
+    private final StatePorts ports;
+
+    private final JobScopes scopes;
+    private final ScheduleEntryTable jobs;
+    private final Set<String> changed = new LinkedHashSet<>();
+    private final ScheduleView view = new ScheduleView();
+    private final DeadlineQueue<String> deadlines = new DeadlineQueue<>(Comparator.naturalOrder());
+    private final LocalRuns runs;
+    private final JobScheduler scheduler;
+    private final UnattendedDetector unattendedDetector;
+    private final ReminderScheduler reminders;
+    private final RunDrainer drainer;
+    private long now;
+    private long wakeAt = Long.MAX_VALUE;
+    private boolean suspended;
+
+    /** Creates a replica that knows no jobs and no reminders yet. */
+    public ScheduleReplica(
+            ScheduleConfig config,
+            ReplicaConfig replica,
+            StatePorts ports,
+            SyncPorts sync,
+            ClaimView claims,
+            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+        this.effects = effects;
+        this.ports = ports;
+        SchedulePolicy policy = new SchedulePolicy(ports.clock(), ports.wallMillis());
+        this.replica =
+                new Replica(replica, policy, policy, sync, ports.random(), effects.nested(this::onReplicaOutput));
+        this.drainer = new RunDrainer(config.stopTimeout().toMillis());
+        long maxSkewMillis = replica.maxClockSkew().toMillis();
+        ThreadQuota threads = new ThreadQuota(config.threads());
+        this.scopes = new JobScopes(ports, claims, this.replica::get, this::put);
+        this.jobs = new ScheduleEntryTable(
+                ScheduleCodec.JOBS,
+                ports,
+                maxSkewMillis,
+                this::isSynchronized,
+                state -> RETENTION_MILLIS + ScheduleEntryTable.MARGIN_MILLIS,
+                scopes::write);
+        this.runs = new LocalRuns(threads);
+        this.unattendedDetector = new UnattendedDetector(claims, JobScheduler.NAMES);
+        this.scheduler = new JobScheduler(ports, maxSkewMillis, jobs, claims, runs, deadlines, effects::emit);
+        this.reminders = new ReminderScheduler(
+                ports, maxSkewMillis, this::isSynchronized, claims, threads, this::put, effects::emit);
+    }
+
+    /** Whether a group of claims is that of a topic of reminders, to which no scope applies. */
+    public static boolean isTopic(String group) {
+        return ReminderTopic.NAMES.matches(group);
+    }
+
+    private boolean isSynchronized() {
+        return replica.isSynchronized(now);
+    }
+
+    @Override
+    public SyncView sync() {
+        return replica.sync();
+    }
+
+    private void put(ReplicaEntry entry) {
+        replica.handle(new ReplicaInput.Put(entry), now);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String capability() {
+        return ClaimReplica.CAPABILITY;
+    }
+
+    @Override
+    public boolean hasCompletedSync() {
+        return replica.sessionsCompleted() > 0;
+    }
+
+    /** The jobs. Any thread. */
+    public ScheduleView view() {
+        return view;
+    }
+
+    /** The reminders. Any thread. */
+    public ReminderView reminders() {
+        return reminders.view();
+    }
+
+    /** Equal on nodes that have the same entries. */
+    public long digest() {
+        return replica.digest();
+    }
+
+    @Override
+    public void handle(StateInput input, long when) {
+        now = when;
+        scheduler.setNow(when);
+        reminders.setNow(when);
+        if (input instanceof ReplicaInput of) {
+            replica.handle(of, now);
+        } else if (input instanceof StateInput.Execute submitted) {
+            effects.emit(new PartOutput.Answered(submitted.command(), apply(submitted.command())));
+        } else if (input instanceof StateInput.Notified notified) {
+            onNotice(notified.notice());
+        } else if (input instanceof StateInput.MemberChanged) {
+            // That member may have run a job whose seat this node holds.
+            changed.addAll(scheduler.heldJobs());
+            reminders.onMemberChanged();
+        } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
+            onNewIncarnation(reincarnated);
+        } else if (input instanceof StateInput.WakeUp) {
+            wakeAt = Long.MAX_VALUE;
+        } else if (input instanceof StateInput.Leaving || input instanceof StateInput.KeepTombstones) {
+            // Claims hand the seats over, and each entry says itself when it is archived.
+        } else {
+            throw new UnhandledCaseException(input);
+        }
+        if (suspended != (sync().phase() == SyncView.Phase.FULL)) {
+            // Otherwise it would keep seats whose jobs and reminders it never runs.
+            suspended = !suspended;
+            changed.addAll(scheduler.suspend(suspended));
+            reminders.suspend(suspended);
+        }
+        review();
+        scheduleWakeup();
+    }
+
+    private void onNotice(StateNotice notice) {
+        if (notice instanceof SeatNotice seat && JobScheduler.NAMES.matches(seat.group())) {
+            String job = JobScheduler.NAMES.name(seat.group());
+            if (scheduler.onSeatChanged(job, seat instanceof SeatNotice.Granted)) {
+                changed.add(job);
+            }
+        } else if (notice instanceof SeatNotice seat && ReminderTopic.NAMES.matches(seat.group())) {
+            reminders.onSeatNotice(seat);
+        } else if (notice instanceof NameSharing.Changed shared && JobScheduler.NAMES.matches(shared.group())) {
+            changed.add(JobScheduler.NAMES.name(shared.group()));
+        }
+    }
+
+    private void onNewIncarnation(StateInput.IncarnationChanged reincarnated) {
+        if (reincarnated.clockSetBack()) {
+            // Entries from the future are replaced by what other nodes know. If none knows the job, it starts again.
+            jobs.futureDatedEntries().forEach(this::discard);
+            replica.resynchronize();
+        }
+        scheduler.taskRunner().onNewIncarnation(reincarnated.incarnation());
+        reminders.onNewIncarnation(reincarnated.incarnation(), reincarnated.clockSetBack());
+    }
+
+    private void discard(ScheduleEntry entry) {
+        replica.discard(scopes.key(entry.name()), now);
+        removeJob(entry.name());
+    }
+
+    private CommandResult apply(StateCommand command) {
+        if (command instanceof ReminderCommand.Set set && !fits(set)) {
+            return CommandResult.full(sync().memory().exhaustedMessage());
+        }
+        if (command instanceof ReminderCommand of) {
+            return reminders.apply(of);
+        }
+        if (command instanceof SnapshotCommand snapshot) {
+            return snapshot.apply(replica);
+        }
+        if (command instanceof ImportCommand entries) {
+            return entries.apply(
+                    replica, entry -> false, new ReminderImport(replica, reminders, ports, this::put), ports);
+        }
+        if (command instanceof ScheduleCommand.Declare declare) {
+            if (jobs.entry(declare.job()) == null && jobs.all().size() >= Schedules.MAX_JOBS) {
+                return CommandResult.full("the cluster has " + Schedules.MAX_JOBS + " jobs, which is the maximum");
+            }
+            scheduler.declare(declare);
+            changed.add(declare.job());
+        } else if (command instanceof ScheduleCommand.TurnOff turnOff) {
+            scheduler.turnOff(turnOff.job(), turnOff.off());
+            changed.add(turnOff.job());
+        } else if (command instanceof ScheduleCommand.Operate operate) {
+            return scheduler.operate(operate);
+        } else if (command instanceof ScheduleCommand.Withdraw withdraw) {
+            scheduler.withdraw(withdraw.job());
+        } else if (command instanceof ScheduleCommand.Planned planned) {
+            scheduler.onPlanned(planned.job(), planned.after(), planned.plan());
+            changed.add(planned.job());
+        } else if (command instanceof ScheduleCommand.Ended ended) {
+            runs.end(ended.job(), ended.scheduledFor(), ended.attempt(), ended.result());
+            changed.add(ended.job());
+        } else if (command instanceof ScheduleCommand.StoreCopy copy) {
+            replica.handle(new ReplicaInput.Delta(copy.from(), copy.entries()), now);
+            return copy.entries().stream().allMatch(this::isKnown)
+                    ? CommandResult.DONE
+                    : CommandResult.refused("an entry was not taken");
+        } else if (command instanceof ScheduleCommand.WallClockChanged) {
+            changed.addAll(scheduler.heldJobs());
+            reminders.onWallClockChanged();
+        } else if (command instanceof ScheduleCommand.Retire) {
+            drainer.begin(now);
+            reminders.retire();
+            scheduler.retire();
+        } else {
+            throw new UnhandledCaseException(command);
+        }
+        return CommandResult.DONE;
+    }
+
+    private boolean fits(ReminderCommand.Set set) {
+        return replica.fits(ScheduleCodec.key(set.topic(), set.name()), ScheduleCodec.size(set.state()));
+    }
+
+    /** Whether this node has an entry, or a later one with its key. */
+    private boolean isKnown(ReplicaEntry entry) {
+        ReplicaEntry held = replica.get(entry.key());
+        return held != null
+                && ByteString.unsignedLexicographicalComparator().compare(held.version(), entry.version()) >= 0;
+    }
+
+    /** Reviews the jobs that have changed or are due, until no further change follows. */
+    private void review() {
+        runs.setInUse(scheduler.hasAny());
+        deadlines.pollDue(now, changed::add);
+        changed.addAll(scheduler.taskRunner().pollWaiting());
+        while (!changed.isEmpty()) {
+            String job = changed.iterator().next();
+            changed.remove(job);
+            review(job);
+            if (changed.isEmpty()) {
+                changed.addAll(scheduler.taskRunner().pollWaiting());
+            }
+        }
+        unattendedDetector
+                .check(jobs.all().keySet(), scheduler::isStopped, now)
+                .forEach(job -> emit(new JobUnattended(job)));
+        reminders.review();
+        List<TaskRunner> all = new ArrayList<>(reminders.taskRunners());
+        all.add(scheduler.taskRunner());
+        if (drainer.check(all, now)) {
+            effects.emit(new PartOutput.Notify(new ScheduleNotice.Retired()));
+        }
+    }
+
+    private void review(String job) {
+        if (scheduler.has(job)) {
+            scopes.pullFromOtherScopes(job);
+        }
+        scheduler.review(job);
+        scopes.pushToOtherScopes(job, scheduler.has(job), isSynchronized());
+    }
+
+    private void scheduleWakeup() {
+        long next = Math.min(deadlines.nextDeadline(), Math.min(drainer.nextCheckAt(), reminders.nextReviewAt()));
+        if (!jobs.all().isEmpty()) {
+            next = Math.min(next, unattendedDetector.nextCheckAt());
+        }
+        if (next < wakeAt) {
+            wakeAt = next;
+            effects.emit(new PartOutput.Wake(Math.max(0, next - now)));
+        }
+    }
+
+    private void emit(NodeEvent event) {
+        effects.emit(new PartOutput.Emit(event));
+    }
+
+    private void onReplicaOutput(ReplicaOutput output) {
+        if (output instanceof ReplicaOutput.Changed changes) {
+            onEntryReplaced(active(changes.before()), active(changes.after()));
+        } else if (output instanceof PartOutput of) {
+            effects.emit(of);
+        } else if (output instanceof ReplicaOutput.Refused refused) {
+            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+        } else {
+            throw new UnhandledCaseException(output);
+        }
+    }
+
+    /** Archived entries are left to the replica, which needs no more than their bytes. */
+    private static @Nullable ReplicaEntry active(@Nullable ReplicaEntry entry) {
+        return entry == null || entry.isArchived() ? null : entry;
+    }
+
+    private void onEntryReplaced(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
+        ReplicaEntry held = after == null ? before : after;
+        if (held == null) {
+            return;
+        }
+        ScheduleEntry entry = ScheduleCodec.decode(held);
+        boolean isJob = entry.topic().equals(ScheduleCodec.JOBS);
+        String name = isJob ? JobScopes.job(entry.name()) : entry.name();
+        if (isJob ? !JobScheduler.NAMES.isValid(name) : !ReminderNames.areValid(entry.topic(), name)) {
+            // Only kept for nodes to which it means something.
+            return;
+        }
+        if (!isJob) {
+            if (after == null) {
+                reminders.onEntryRemoved(entry);
+            } else {
+                reminders.onEntry(entry);
+            }
+        } else if (!scopes.onEntryChanged(entry.name(), after != null)) {
+            changed.add(name);
+        } else if (after == null) {
+            removeJob(name);
+        } else {
+            onJobEntry(entry.named(name));
+        }
+    }
+
+    private void onJobEntry(ScheduleEntry job) {
+        JobState former = jobs.update(job);
+        scheduler.onEntryReplaced(job, former);
+        JobState state = job.state();
+        if (state != null) {
+            view.put(job);
+            reportFailure(job.name(), former, state);
+        }
+        changed.add(job.name());
+    }
+
+    private void removeJob(String job) {
+        jobs.remove(job);
+        runs.remove(job);
+        view.remove(job);
+        changed.add(job);
+    }
+
+    private void reportFailure(String job, @Nullable JobState before, JobState after) {
+        JobRun failure = after.givenUpSince(before);
+        if (failure != null) {
+            emit(new JobFailed(
+                    job,
+                    failure.scheduledFor(),
+                    failure.node(),
+                    failure.attempt(),
+                    failure.error().orElse("")));
+        }
+    }
+}

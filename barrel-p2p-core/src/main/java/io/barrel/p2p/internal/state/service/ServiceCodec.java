@@ -1,0 +1,67 @@
+package io.barrel.p2p.internal.state.service;
+
+import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.proto.ServiceProto;
+import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.service.ServiceRegistry;
+import io.barrel.p2p.wire.MalformedInputException;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Services as entries of a replica, see {@link OwnedEntry}. Stateless; any thread. */
+final class ServiceCodec {
+
+    private ServiceCodec() {}
+
+    static ReplicaEntry encode(ServiceEntry entry) {
+        ByteString value = entry.offered() ? value(entry.metadata(), entry.since()) : null;
+        return new OwnedEntry(entry.service(), entry.node(), entry.incarnation(), entry.timestamp(), value).encode();
+    }
+
+    /** The value of the entry of a service that is offered. */
+    static ByteString value(Map<String, String> metadata, long since) {
+        ServiceProto.ServiceValue.Builder to =
+                ServiceProto.ServiceValue.newBuilder().setSince(since);
+        // Sorted, because equal entries must have equal bytes.
+        new TreeMap<>(metadata).forEach(to::putMetadata);
+        return to.build().toByteString();
+    }
+
+    /**
+     * Decodes the entry of a service.
+     *
+     * @throws MalformedInputException if the entry is not a service, or a bound is exceeded
+     */
+    static ServiceEntry decode(ReplicaEntry entry) {
+        return read(OwnedEntry.decode(entry));
+    }
+
+    /** As {@link #decode}. */
+    static ServiceEntry read(OwnedEntry entry) {
+        if (!ServiceNames.isName(entry.name())) {
+            throw new MalformedInputException("this is not a name of a service");
+        }
+        ByteString value = entry.value();
+        ServiceProto.ServiceValue of = value == null ? ServiceProto.ServiceValue.getDefaultInstance() : parse(value);
+        Bounds.atMost("bytes of a service's metadata", Bounds.bytes(of.getMetadataMap()), ServiceRegistry.MAX_METADATA);
+        return new ServiceEntry(
+                entry.name(),
+                entry.owner(),
+                entry.incarnation(),
+                entry.timestamp(),
+                value != null,
+                of.getMetadataMap(),
+                of.getSince());
+    }
+
+    private static ServiceProto.ServiceValue parse(ByteString value) {
+        try {
+            return ServiceProto.ServiceValue.parseFrom(value);
+        } catch (InvalidProtocolBufferException e) {
+            throw new MalformedInputException("not a service: " + e.getMessage(), e);
+        }
+    }
+}

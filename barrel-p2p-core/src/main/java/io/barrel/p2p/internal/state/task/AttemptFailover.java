@@ -1,0 +1,165 @@
+package io.barrel.p2p.internal.state.task;
+
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.GroupView.Participant;
+import io.barrel.p2p.wire.NodeId;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the node for a retry: round-robin by name among the nodes that have the job or handle the topic. The
+ * assignee needs no seat. The entry delays the seat holder a little longer, in a way that e3651f1 understands, so the
+ * holder takes over if the assignee does not start. On the loop.
+ */
+public final class AttemptFailover {
+
+    /**
+     * The priority with which this node takes part in groups of jobs and topics. It has no effect on their placement, and
+     * tells this node from those of e3651f1, which have 0.
+     */
+    public static final int PRIORITY = 1;
+
+    /** How long the holder of the seat waits for an assignee. */
+    private static final long WAIT_MILLIS = 10_000;
+
+    /** An assignee begins nothing this shortly before the holder would. */
+    private static final long MARGIN_MILLIS = 2_000;
+
+    /** How much more time an assignee takes when it has no thread. It asks when half of the wait is left. */
+    private static final long EXTENSION_MILLIS = 60_000;
+
+    private final StatePorts ports;
+    private final ClaimView claims;
+    private final UnaryOperator<String> groups;
+    private final Consumer<PartOutput> outputs;
+
+    /**
+     * Creates it.
+     *
+     * @param groups gives the group of a job or a reminder
+     */
+    public AttemptFailover(
+            StatePorts ports, ClaimView claims, UnaryOperator<String> groups, Consumer<PartOutput> outputs) {
+        this.ports = ports;
+        this.claims = claims;
+        this.groups = groups;
+        this.outputs = outputs;
+    }
+
+    /** Whether a participant runs e3651f1. */
+    public static boolean isEarlierRelease(Participant participant) {
+        return participant.priority() < PRIORITY;
+    }
+
+    private List<Participant> participants(String name) {
+        return claims.group(groups.apply(name)).participants();
+    }
+
+    /** The first suitable participant after a node, wrapping around; null if there is no other. */
+    private @Nullable Participant successor(String name, NodeId node, Predicate<Participant> suitable) {
+        Participant first = null;
+        for (Participant other : participants(name)) {
+            if (other.eligible() && !other.node().equals(node) && !isSuspected(other) && suitable.test(other)) {
+                if (other.node().compareTo(node) > 0) {
+                    return other;
+                }
+                first = first == null ? other : first;
+            }
+        }
+        return first;
+    }
+
+    private boolean isSuspected(Participant participant) {
+        MemberLiveness standing = ports.roster().apply(participant.node());
+        return standing != null && standing.suspected();
+    }
+
+    /** A run has ended on this node. If it has failed and is to be retried, the next node gets that attempt. */
+    JobState afterLocalRun(String name, JobState ended) {
+        Participant next = ports.self().equals(ended.failedAt()) ? successor(name, ports.self(), any -> true) : null;
+        return next == null || isEarlierRelease(next) ? ended : assigned(ended, next.node(), ended.notBefore());
+    }
+
+    /** The state with the next attempt for this node, if the last one failed on a node of e3651f1; otherwise null. */
+    @Nullable
+    JobState adopted(String name, JobState state, long wall) {
+        NodeId failed = state.failedAt();
+        if (failed == null
+                || state.attempt().assignee() != null
+                || wall >= state.notBefore()
+                || participants(name).stream().noneMatch(of -> of.node().equals(failed) && isEarlierRelease(of))) {
+            return null;
+        }
+        Participant next = successor(name, failed, other -> !isEarlierRelease(other));
+        return next != null && next.node().equals(ports.self())
+                ? assigned(state, ports.self(), state.notBefore())
+                : null;
+    }
+
+    /** This node cannot begin an attempt that is due. Returns the state with it for another; null if there is none. */
+    @Nullable
+    JobState reassigned(String name, JobState state, long wall) {
+        NodeId currentAssignee = state.attempt().assignee();
+        Predicate<Participant> other = of -> !isEarlierRelease(of) && !of.node().equals(ports.self());
+        Participant next = currentAssignee == null ? null : successor(name, currentAssignee, other);
+        next = next == null ? successor(name, ports.self(), other) : next;
+        return next == null ? null : assigned(state, next.node(), wall);
+    }
+
+    private static JobState assigned(JobState state, NodeId node, long from) {
+        return state.retried(from + WAIT_MILLIS, AttemptState.assigned(node, from));
+    }
+
+    /** Whether the holder of the seat has to wait for an assignee. */
+    boolean isAssignedElsewhere(String name, JobState state) {
+        NodeId assignee = state.attempt().assignee();
+        return assignee != null
+                && !assignee.equals(ports.self())
+                && participants(name).stream().anyMatch(of -> of.node().equals(assignee));
+    }
+
+    /** Whether this node is the assignee, and the holder of the seat still waits for it. */
+    boolean isAssignedHere(JobState state, long wall) {
+        return ports.self().equals(state.attempt().assignee()) && wall < state.notBefore() - MARGIN_MILLIS;
+    }
+
+    /** When an assignee without a thread is to ask for more time. */
+    static long extendAt(JobState state) {
+        return state.notBefore() - WAIT_MILLIS / 2;
+    }
+
+    /** The state with more time for its assignee; null if it has had enough. */
+    static @Nullable JobState extended(JobState state, long wall) {
+        return wall - state.due() < JobState.MAX_RETRY_MILLIS
+                ? state.retried(wall + EXTENSION_MILLIS, state.attempt())
+                : null;
+    }
+
+    /**
+     * A node of e3651f1 acts only with the seat. So if it is next, this node gives up its seats for a moment.
+     *
+     * @return whether it does
+     */
+    boolean yieldSeat(String name, JobState state, long wall) {
+        NodeId failed = state.failedAt();
+        if (failed == null
+                || state.attempt().assignee() != null
+                || wall - state.notBefore() >= WAIT_MILLIS
+                || participants(name).stream().noneMatch(of -> of.node().equals(failed) && !isEarlierRelease(of))) {
+            return false;
+        }
+        Participant next = successor(name, failed, any -> true);
+        if (next == null || !isEarlierRelease(next)) {
+            return false;
+        }
+        outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(groups.apply(name), WAIT_MILLIS)));
+        return true;
+    }
+}

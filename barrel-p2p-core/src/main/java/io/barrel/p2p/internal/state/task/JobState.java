@@ -1,0 +1,426 @@
+package io.barrel.p2p.internal.state.task;
+
+import io.barrel.p2p.schedule.JobRun;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.wire.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state of a job or a reminder. Times are in milliseconds since 1970. Immutable.
+ *
+ * @param declaration its definition
+ * @param previous the last tick that is finished: it ran, was abandoned or was left out
+ * @param occurrence the occurrence that runs now or is next
+ * @param runner the node that runs it; null if it does not run
+ * @param notBefore when the next attempt is due, if the occurrence was begun and does not run now; otherwise 0
+ * @param totalMissed how many ticks were left out altogether
+ * @param last the last run that ended; null if there is none
+ * @param failure the last run that failed; null if there is none
+ * @param control what operators and deployments have changed
+ * @param attempt details of the attempt that runs or is next
+ */
+public record JobState(
+        TaskDefinition declaration,
+        long previous,
+        OccurrenceState occurrence,
+        @Nullable RunOwner runner,
+        long notBefore,
+        long totalMissed,
+        @Nullable JobRun last,
+        @Nullable JobRun failure,
+        JobControlState control,
+        AttemptState attempt) {
+
+    /** An occurrence is given up after this many nodes have died while they ran it: the job itself may be the cause. */
+    static final int MAX_DEATHS = 3;
+
+    /** The backoff before the second attempt. It doubles with each further one. */
+    static final long FIRST_RETRY_MILLIS = 1_000;
+
+    /** The longest time between two attempts. */
+    static final long MAX_RETRY_MILLIS = 600_000;
+
+    private static final int MAX_DOUBLINGS = 20;
+
+    /** A run is not reported before this time, however close its ticks are. */
+    private static final long MIN_LIMIT_MILLIS = 5_000;
+
+    /** A run that no tick follows is reported after this time. */
+    private static final long LIMIT_WITHOUT_TICK_MILLIS = 60_000;
+
+    /**
+     * Where the present occurrence is in its life, as all nodes see it. While it runs, its node has a {@link TaskRun}.
+     *
+     * <pre>
+     * phase          event                                     method    next phase
+     * SCHEDULED      the next tick is computed                 planned   SCHEDULED
+     * SCHEDULED      it is due, and a thread is free           begun     RUNNING
+     * SCHEDULED      an operator or a failover requests a run  retried   RETRY_PENDING
+     * RUNNING        success, or the last attempt fails        ended     SCHEDULED, the next tick
+     * RUNNING        an attempt fails or is put back           ended     RETRY_PENDING
+     * RUNNING        its node is gone                          orphaned  RETRY_PENDING; the third time SCHEDULED
+     * RETRY_PENDING  the backoff is over                       begun     RUNNING
+     * RETRY_PENDING  it is too late                            givenUp   SCHEDULED, the next tick
+     * </pre>
+     */
+    enum Phase {
+        SCHEDULED,
+        RUNNING,
+        RETRY_PENDING
+    }
+
+    /** A state with nothing but what e3651f1 knows. */
+    public JobState(
+            TaskDefinition declaration,
+            long previous,
+            OccurrenceState occurrence,
+            @Nullable RunOwner runner,
+            long notBefore,
+            long totalMissed,
+            @Nullable JobRun last,
+            @Nullable JobRun failure) {
+        this(
+                declaration,
+                previous,
+                occurrence,
+                runner,
+                notBefore,
+                totalMissed,
+                last,
+                failure,
+                JobControlState.NONE,
+                AttemptState.NONE);
+    }
+
+    /** The state of a new job. */
+    static JobState newJob(TaskDefinition declaration) {
+        return new JobState(declaration, 0, OccurrenceState.of(0, 0, 0), null, 0, 0, null, null);
+    }
+
+    /** The state of a reminder that was cancelled: nothing is known of it any longer. */
+    public static final JobState CANCELLED = newJob(new TaskDefinition("", Missed.ONCE, 0, 0));
+
+    /**
+     * The state of a new reminder.
+     *
+     * @param first its first occurrence
+     * @param now the time of the wall clock
+     */
+    public static JobState newReminder(TaskDefinition declaration, long first, long now) {
+        return new JobState(
+                declaration,
+                Math.min(first, now) - TickPlan.MIN_INTERVAL_MILLIS + 1,
+                OccurrenceState.of(first, 0, 0),
+                null,
+                0,
+                0,
+                null,
+                null);
+    }
+
+    /** The same state without what the handlers of a reminder get. */
+    JobState withoutPayload() {
+        return with(declaration.withoutPayload());
+    }
+
+    public JobState with(TaskDefinition other) {
+        return new JobState(
+                other, previous, occurrence, runner, notBefore, totalMissed, last, failure, control, attempt);
+    }
+
+    public JobState with(JobControlState other) {
+        return new JobState(
+                declaration, previous, occurrence, runner, notBefore, totalMissed, last, failure, other, attempt);
+    }
+
+    public JobState with(long newPrevious, OccurrenceState newOccurrence) {
+        return new JobState(
+                declaration,
+                newPrevious,
+                newOccurrence,
+                runner,
+                notBefore,
+                totalMissed,
+                last,
+                failure,
+                control,
+                attempt);
+    }
+
+    /** The present occurrence waits for an attempt. */
+    public JobState retried(long newNotBefore, AttemptState next) {
+        return new JobState(
+                declaration, previous, occurrence, null, newNotBefore, totalMissed, last, failure, control, next);
+    }
+
+    /** An operator wants the run interrupted. */
+    JobState interrupted() {
+        return new JobState(
+                declaration,
+                previous,
+                occurrence,
+                runner,
+                notBefore,
+                totalMissed,
+                last,
+                failure,
+                control,
+                attempt.interrupted());
+    }
+
+    /** The phase, which the wire format holds as {@code runner} and {@code notBefore}. */
+    Phase phase() {
+        if (runner != null) {
+            return Phase.RUNNING;
+        }
+        return notBefore == 0 ? Phase.SCHEDULED : Phase.RETRY_PENDING;
+    }
+
+    public boolean isRunning() {
+        return phase() == Phase.RUNNING;
+    }
+
+    /** Whether a reminder will not fire again. */
+    public boolean isFinished() {
+        return !isRunning() && due() == 0;
+    }
+
+    /** Whether a reminder is finished because its last occurrence failed too often. */
+    public boolean isFailed() {
+        return isFinished() && last != null && last.isGivenUp();
+    }
+
+    /**
+     * The state that fires a reminder now: with the occurrence that failed last, if it was abandoned and nothing fired
+     * since; with its only one, if it does not repeat; otherwise with an extra one. Null if it was cancelled, is
+     * running, or has fired for the last time.
+     */
+    public @Nullable JobState firedNow(long now) {
+        OccurrenceState next;
+        if (isRunning() || (isFinished() && !isFailed())) {
+            return null;
+        } else if (isAwaitingRetry()) {
+            next = occurrence;
+        } else if (last != null
+                && last.isGivenUp()
+                && !isTooLate(last.scheduledFor().toEpochMilli(), now)) {
+            next = OccurrenceState.of(last.scheduledFor().toEpochMilli(), occurrence.scheduledFor(), 0);
+        } else if (declaration.recurrence().isEmpty()) {
+            // It keeps its scheduled time, so that it has the same id if it also fires at that moment.
+            boolean isLate = occurrence.scheduledFor() == 0 || isTooLate(occurrence.scheduledFor(), now);
+            next = OccurrenceState.of(isLate ? now : occurrence.scheduledFor(), 0, occurrence.missed());
+        } else {
+            next = OccurrenceState.of(now, occurrence.scheduledFor(), occurrence.missed());
+        }
+        return with(previous, next).retried(now, AttemptState.NONE);
+    }
+
+    /** Whether it is too late to run an occurrence of that time. */
+    boolean isTooLate(long scheduledFor, long now) {
+        return declaration.notLaterMillis() != 0 && now - scheduledFor > declaration.notLaterMillis();
+    }
+
+    /** Whether the occurrence was begun, did not succeed, and does not run now. */
+    public boolean isAwaitingRetry() {
+        return phase() == Phase.RETRY_PENDING;
+    }
+
+    /** Whether the occurrence runs, or is to run again. */
+    public boolean isStarted() {
+        return phase() != Phase.SCHEDULED;
+    }
+
+    /** Whether a pause keeps the next attempt from beginning. */
+    public boolean isBlockedByPause() {
+        return control.paused() && (control.requested() == 0 || control.requested() != occurrence.scheduledFor());
+    }
+
+    /** The node on which the last attempt failed, if the occurrence waits for another one; otherwise null. */
+    @Nullable
+    NodeId failedAt() {
+        return isAwaitingRetry()
+                        && last != null
+                        && last.error().isPresent()
+                        && !last.isGivenUp()
+                        && last.attempt() == occurrence.attempt()
+                        && last.scheduledFor().toEpochMilli() == occurrence.scheduledFor()
+                ? last.node()
+                : null;
+    }
+
+    /** How long the run that is in progress may take: its timeout, or else the time from its tick to the next. */
+    long limitMillis() {
+        if (attempt.timeoutMillis() != 0) {
+            return attempt.timeoutMillis();
+        }
+        long period = occurrence.following() - occurrence.scheduledFor();
+        return period > 0 && control.requested() != occurrence.scheduledFor()
+                ? Math.max(period, MIN_LIMIT_MILLIS)
+                : Math.max(Math.max(period, FixedDelay.millis(declaration.recurrence())), LIMIT_WITHOUT_TICK_MILLIS);
+    }
+
+    /** Whether a run is in progress and takes longer than {@link #limitMillis}. */
+    public boolean isOverrunning(long now) {
+        return runner != null && now - runner.since() > limitMillis();
+    }
+
+    /** When the job is to run next, if it does not run now; 0 if that is not known, or never. */
+    public long due() {
+        if (!isAwaitingRetry()) {
+            return occurrence.scheduledFor();
+        }
+        return attempt.assignee() != null && attempt.assignedFor() != 0 ? attempt.assignedFor() : notBefore;
+    }
+
+    /** When it runs next after a run that is in progress, if any; 0 if that is not known, or never. */
+    public long next() {
+        return isRunning() ? occurrence.following() : due();
+    }
+
+    /**
+     * The run that has ended since an earlier state; null if none has.
+     *
+     * @param before the earlier state; null if none is known
+     * @param now the time of the wall clock: a run whose node is gone ends when that is noticed
+     */
+    public @Nullable JobRun endedSince(@Nullable JobState before, long now) {
+        if (last != null && (before == null || !last.equals(before.last))) {
+            return last;
+        }
+        if (before == null
+                || before.runner == null
+                || occurrence.scheduledFor() != before.occurrence.scheduledFor()
+                || occurrence.deaths() <= before.occurrence.deaths()) {
+            return null;
+        }
+        return before.run(before.runner, now, "its node died during the run", false);
+    }
+
+    /** The run with which an occurrence was abandoned since an earlier state; null if none was, as far as is known. */
+    public @Nullable JobRun givenUpSince(@Nullable JobState before) {
+        boolean isNew = before != null && failure != null && failure.isGivenUp() && !failure.equals(before.failure);
+        return isNew ? failure : null;
+    }
+
+    /** The last tick that ran to its end or was abandoned; 0 if none is known. */
+    long lastFinishedTick() {
+        return last == null ? 0 : Math.min(previous, last.scheduledFor().toEpochMilli());
+    }
+
+    /** The next occurrence is known. */
+    JobState planned(TickPlan plan) {
+        int missed = occurrence.missed() + plan.missed();
+        OccurrenceState next = plan.run() == 0
+                ? OccurrenceState.of(plan.following(), 0, missed)
+                : OccurrenceState.of(plan.run(), plan.following(), missed);
+        return new JobState(
+                declaration,
+                plan.previous(),
+                next,
+                null,
+                0,
+                totalMissed + plan.missed(),
+                last,
+                failure,
+                control.withFinishedTick(plan.previous()),
+                AttemptState.NONE);
+    }
+
+    /** A node has begun to run it, with that timeout; 0 for none. */
+    JobState started(RunOwner by, long timeoutMillis) {
+        OccurrenceState begun = new OccurrenceState(
+                occurrence.scheduledFor(),
+                occurrence.following(),
+                occurrence.attempt() + 1,
+                occurrence.deaths(),
+                occurrence.missed());
+        return new JobState(
+                declaration,
+                previous,
+                begun,
+                by,
+                0,
+                totalMissed,
+                last,
+                failure,
+                control,
+                AttemptState.running(timeoutMillis));
+    }
+
+    /** The node that runs it has taken a new incarnation. */
+    JobState runBy(RunOwner by) {
+        return new JobState(declaration, previous, occurrence, by, 0, totalMissed, last, failure, control, attempt);
+    }
+
+    /** The run has ended. */
+    public JobState ended(RunOwner by, RunResult result, long now) {
+        return switch (result.kind()) {
+            case DONE -> next(run(by, now, "", false), failure);
+            case REQUEUED -> withRetry(Math.max(0, occurrence.attempt() - 1), occurrence.deaths(), now, last, failure);
+            case FAILED -> {
+                if (occurrence.attempt() >= declaration.attempts()) {
+                    yield givenUp(by, result.error(), now);
+                }
+                JobRun failed = run(by, now, result.error(), false);
+                yield withRetry(occurrence.attempt(), occurrence.deaths(), now + retryMillis(), failed, failed);
+            }
+        };
+    }
+
+    /** The node that ran it is gone. */
+    JobState orphaned(RunOwner by, long now) {
+        int deaths = occurrence.deaths() + 1;
+        return deaths >= MAX_DEATHS
+                ? givenUp(by, "its node died " + deaths + " times during the run", now)
+                : withRetry(occurrence.attempt(), deaths, now, last, failure);
+    }
+
+    /** The occurrence is abandoned. */
+    JobState givenUp(RunOwner by, String error, long now) {
+        JobRun failed = run(by, now, error, true);
+        return next(failed, failed);
+    }
+
+    private JobRun run(RunOwner by, long now, String error, boolean givenUp) {
+        return new JobRun(occurrence.scheduledFor(), occurrence.attempt(), by, now, error, givenUp);
+    }
+
+    private JobState next(JobRun newLast, @Nullable JobRun newFailure) {
+        long reached = Math.max(previous, occurrence.scheduledFor());
+        long following = occurrence.following();
+        if (FixedDelay.isFixedDelay(declaration.recurrence())
+                && (following == 0 || control.previousRecurrence() == null)) {
+            following = 0;
+            reached = Math.max(reached, newLast.endedAt());
+        }
+        return new JobState(
+                declaration,
+                reached,
+                OccurrenceState.of(following, 0, 0),
+                null,
+                0,
+                totalMissed,
+                newLast,
+                newFailure,
+                control.withRequested(0).withFinishedTick(reached),
+                AttemptState.NONE);
+    }
+
+    private JobState withRetry(
+            int attempt, int deaths, long at, @Nullable JobRun newLast, @Nullable JobRun newFailure) {
+        OccurrenceState same = new OccurrenceState(
+                occurrence.scheduledFor(), occurrence.following(), attempt, deaths, occurrence.missed());
+        return new JobState(
+                declaration, previous, same, null, at, totalMissed, newLast, newFailure, control, AttemptState.NONE);
+    }
+
+    /** Later ticks wait for the retries. Unless all missed ticks run, the backoff is capped at the tick interval. */
+    private long retryMillis() {
+        int doublings = Math.min(occurrence.attempt() - 1, MAX_DOUBLINGS);
+        long pause = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << doublings);
+        long period = occurrence.following() - occurrence.scheduledFor();
+        return period <= 0 || declaration.missed() == Missed.ALL
+                ? pause
+                : Math.min(pause, Math.max(period, FIRST_RETRY_MILLIS));
+    }
+}

@@ -1,0 +1,148 @@
+package io.barrel.p2p.internal.state.task;
+
+import io.barrel.p2p.internal.state.task.TaskRun.State;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The last run of each job on this node, and how it ended. Used to correct entries that do not show this. On the loop.
+ */
+public final class LocalRuns {
+
+    private final ThreadQuota threads;
+    private final Map<String, TaskRun> last = new HashMap<>();
+    private final Set<String> reserved = new HashSet<>();
+    private int runningCount;
+    private int abandoned;
+    private int threadsHeld;
+    private boolean inUse;
+
+    /** Creates the runs of a node that has not run anything. */
+    public LocalRuns(ThreadQuota threads) {
+        this.threads = threads;
+    }
+
+    /** Sets whether this node has jobs or a handler here, for which a thread is then reserved. */
+    public void setInUse(boolean isUsed) {
+        threads.addUsers(Boolean.compare(isUsed, inUse));
+        inUse = isUsed;
+    }
+
+    private void adjustThreads(int count) {
+        threads.onUsageChanged(threadsHeld, threadsHeld + count);
+        threadsHeld += count;
+    }
+
+    /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
+    boolean hasCapacityFor(String job) {
+        return freeThreads() + (reserved.contains(job) ? 1 : 0) > 0 && !hasThread(job);
+    }
+
+    /** Whether a thread of this node is in a job, even for a run that was abandoned. */
+    boolean hasThread(String job) {
+        return state(job) != State.FINISHED;
+    }
+
+    /** Whether a job cannot begin until a run returns that ignores its interrupt. */
+    boolean isBlocked(String job) {
+        return state(job) == State.ABANDONED || threads.areAllAbandoned();
+    }
+
+    /** Whether no thread is in any job. */
+    public boolean isIdle() {
+        return runningCount == 0 && abandoned == 0;
+    }
+
+    /** How many more can begin. */
+    int freeThreads() {
+        return threads.free(threadsHeld);
+    }
+
+    /** Reserves a thread for a job that is about to start. */
+    void reserve(String job) {
+        if (reserved.add(job)) {
+            adjustThreads(1);
+        }
+    }
+
+    void release(String job) {
+        if (reserved.remove(job)) {
+            adjustThreads(-1);
+        }
+    }
+
+    /** Releases all reservations. */
+    public void release() {
+        adjustThreads(-reserved.size());
+        reserved.clear();
+    }
+
+    private State state(String job) {
+        TaskRun run = last.get(job);
+        return run == null ? State.FINISHED : run.state();
+    }
+
+    int runningCount() {
+        return runningCount;
+    }
+
+    void begin(String job, TaskRun run) {
+        last.put(job, run);
+        runningCount++;
+        adjustThreads(1);
+    }
+
+    /** A run has become {@link State#ABANDONED}. Its thread stays taken until {@link #end}. */
+    void onAbandoned() {
+        runningCount--;
+        abandoned++;
+        threads.addAbandoned(1);
+    }
+
+    /** The thread of a run has returned. Does nothing if that run has finished. */
+    public void end(String job, long scheduledFor, int attempt, RunResult result) {
+        TaskRun run = last.get(job);
+        if (run != null && (run.state() == State.ABANDONED || (run.isActive() && run.is(scheduledFor, attempt)))) {
+            finish(run, result);
+        }
+    }
+
+    void finish(TaskRun run, RunResult result) {
+        if (run.isActive()) {
+            runningCount--;
+        } else {
+            abandoned--;
+            threads.addAbandoned(-1);
+        }
+        adjustThreads(-1);
+        run.finish(result);
+    }
+
+    /** The last run of a job; null if this node has not run it. */
+    @Nullable
+    TaskRun last(String job) {
+        return last.get(job);
+    }
+
+    /** The active runs, ordered by name. */
+    Map<String, TaskRun> active() {
+        Map<String, TaskRun> active = new TreeMap<>();
+        last.forEach((job, run) -> {
+            if (run.isActive()) {
+                active.put(job, run);
+            }
+        });
+        return active;
+    }
+
+    /** Forgets the last run of a job that no longer exists. */
+    public void remove(String job) {
+        if (!hasThread(job)) {
+            last.remove(job);
+        }
+    }
+}

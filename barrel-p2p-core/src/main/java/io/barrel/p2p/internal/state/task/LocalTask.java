@@ -1,0 +1,40 @@
+package io.barrel.p2p.internal.state.task;
+
+import org.jspecify.annotations.Nullable;
+
+/** The local scheduling state of a job or a reminder that this node may have to run. On the loop. */
+public class LocalTask {
+
+    public final String name;
+    public TaskDefinition declaration;
+
+    /** After how long a run on this node is interrupted, in milliseconds; 0 for never. */
+    public long timeoutMillis;
+
+    /** Whether this node has the seat that decides who runs it. */
+    public boolean held;
+
+    /** The plan request to which the client has not responded yet; null if there is none. */
+    @Nullable
+    PendingPlan pendingPlan;
+
+    /**
+     * When the node that runs the present occurrence was first found to be gone, restarted or unknown;
+     * {@link Long#MAX_VALUE} if it is alive.
+     */
+    long missingSince = Long.MAX_VALUE;
+
+    /**
+     * A request to the client for the plan after a tick.
+     *
+     * @param after the last tick that is finished
+     * @param entry the entry at that time; null if there was none
+     * @param requestedAt when it was requested
+     */
+    record PendingPlan(long after, @Nullable ScheduleEntry entry, long requestedAt) {}
+
+    public LocalTask(String name, TaskDefinition declaration) {
+        this.name = name;
+        this.declaration = declaration;
+    }
+}

@@ -1,0 +1,399 @@
+package io.barrel.p2p.internal.state.task;
+
+import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.state.claim.PauseDetector;
+import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the jobs, or the reminders of one topic, whose seats this node holds: starts the occurrences that are due, and
+ * retries what other nodes did not finish. Without the seat, it starts the attempts that are assigned to this node. It
+ * moves the replicated state through {@link JobState.Phase}, and has a {@link TaskRun} for each attempt here. On the loop.
+ */
+public final class TaskRunner {
+
+    /** The longest time between two reviews: the wall clock may have been set in between. */
+    public static final long MAX_REVIEW_MILLIS = 60_000;
+
+    /** The time until the next review if an update from another node may be imminent. */
+    public static final long RECHECK_MILLIS = 250;
+
+    private final StatePorts ports;
+    private final long maxSkewMillis;
+    private final ScheduleEntryTable table;
+    private final PauseDetector pauseDetector;
+    private final LocalRuns runs;
+    private final DeadlineQueue<String> deadlines;
+    private final AttemptFailover failover;
+    private final Planner planner;
+    private final Consumer<PartOutput> outputs;
+    private final Set<String> waiting = new LinkedHashSet<>();
+    private long incarnation;
+    private long now;
+
+    /** Has the next ticks computed. A recurrence may be code of the application, so the reply may come later. */
+    public interface Planner {
+
+        /**
+         * Requests a plan, which is passed to {@link TaskRunner#onPlanned}.
+         *
+         * @param after the last tick that is finished, as in {@link TickPlan#of}
+         */
+        void requestPlan(LocalTask task, long after, long wallMillis);
+    }
+
+    public TaskRunner(
+            StatePorts ports,
+            long maxSkewMillis,
+            ScheduleEntryTable table,
+            PauseDetector pauseDetector,
+            LocalRuns runs,
+            DeadlineQueue<String> deadlines,
+            AttemptFailover failover,
+            Planner planner,
+            Consumer<PartOutput> outputs) {
+        this.ports = ports;
+        this.maxSkewMillis = maxSkewMillis;
+        this.table = table;
+        this.pauseDetector = pauseDetector;
+        this.runs = runs;
+        this.deadlines = deadlines;
+        this.failover = failover;
+        this.planner = planner;
+        this.outputs = outputs;
+        this.incarnation = ports.incarnation();
+    }
+
+    /** Sets the monotonic time of the current input, in milliseconds. */
+    public void setNow(long when) {
+        now = when;
+    }
+
+    private long wall() {
+        return ports.wallMillis().getAsLong();
+    }
+
+    /** This node got or lost the seat. */
+    public void onSeatChanged(LocalTask task, boolean held) {
+        task.held = held;
+        task.missingSince = Long.MAX_VALUE;
+        clearPendingPlan(task);
+    }
+
+    private void clearPendingPlan(LocalTask task) {
+        task.pendingPlan = null;
+        runs.release(task.name);
+    }
+
+    /** How many runs are in progress on this node. */
+    public int runningCount() {
+        return runs.runningCount();
+    }
+
+    /** Interrupts all runs of this node. */
+    void interruptAll() {
+        runs.active().keySet().forEach(name -> intervene(name, WatchdogAction.STOP));
+    }
+
+    /** Stops waiting for the runs of this node, which other nodes repeat. */
+    void requeueAll() {
+        runs.active().forEach((name, run) -> {
+            runs.finish(run, RunResult.REQUEUED);
+            reconcile(name);
+        });
+    }
+
+    /** This node has taken a new incarnation. Its runs continue under it. */
+    public void onNewIncarnation(long later) {
+        long former = incarnation;
+        incarnation = later;
+        for (String name : runs.active().keySet()) {
+            JobState state = table.state(name);
+            if (state != null && isRunningHere(state, former)) {
+                table.update(
+                        name,
+                        state.runBy(
+                                new RunOwner(ports.self(), later, runner(state).since())));
+            }
+        }
+    }
+
+    private boolean isRunningHere(JobState state, long asIncarnation) {
+        return state.isRunning() && runner(state).is(ports.self(), asIncarnation);
+    }
+
+    private static RunOwner runner(JobState running) {
+        return Objects.requireNonNull(running.runner());
+    }
+
+    /** Removes and returns the waiting tasks for which there is a thread now. */
+    public Set<String> pollWaiting() {
+        Set<String> taken = new LinkedHashSet<>();
+        Iterator<String> next = waiting.iterator();
+        while (taken.size() < runs.freeThreads() && next.hasNext()) {
+            String name = next.next();
+            if (!runs.hasThread(name)) {
+                taken.add(name);
+                next.remove();
+            }
+        }
+        return taken;
+    }
+
+    /** Enforces the deadlines of the local run, and replicates its result once it has one. */
+    public void reconcile(String name) {
+        JobState state = table.state(name);
+        TaskRun run = runs.last(name);
+        boolean isLocal = state != null && isRunningHere(state, incarnation);
+        if (run != null) {
+            supervise(name, run, isLocal && state != null && state.attempt().interrupt());
+        }
+        if (state == null || !isLocal) {
+            return;
+        }
+        if (run == null
+                || !run.is(state.occurrence().scheduledFor(), state.occurrence().attempt())) {
+            // The entry shows a run that this node does not have.
+            complete(name, state, RunResult.REQUEUED);
+        } else if (run.isActive()) {
+            refresh(name, state);
+        } else {
+            complete(name, state, run.result());
+        }
+    }
+
+    private void supervise(String name, TaskRun run, boolean interruptRequested) {
+        WatchdogAction intervention = run.check(interruptRequested, now);
+        if (run.deadline() != TaskRun.NO_DEADLINE) {
+            deadlines.add(name, run.deadline());
+        }
+        if (intervention != null) {
+            if (intervention.kind() == WatchdogAction.Kind.ABANDON) {
+                runs.onAbandoned();
+            }
+            intervene(name, intervention);
+        }
+    }
+
+    private void intervene(String name, WatchdogAction intervention) {
+        outputs.accept(new PartOutput.Notify(new TaskNotice.Intervene(table.topic(), name, intervention)));
+    }
+
+    private void complete(String name, JobState state, RunResult result) {
+        table.update(name, failover.afterLocalRun(name, state.ended(runner(state), result, wall())));
+    }
+
+    /** Begins an attempt that is assigned to this node. Called while this node takes part, without the seat. */
+    public void runIfAssigned(LocalTask task) {
+        JobState state = table.state(task.name);
+        if (state == null || !state.isAwaitingRetry() || state.isBlockedByPause()) {
+            return;
+        }
+        long wall = wall();
+        JobState adopted = table.isSynchronized() ? failover.adopted(task.name, state, wall) : null;
+        if (adopted != null) {
+            table.update(task.name, adopted);
+        } else if (!failover.isAssignedHere(state, wall) || runs.isBlocked(task.name)) {
+            // It is up to the holder of the seat.
+        } else if (state.due() > wall || !table.isSynchronized()) {
+            deadlines.add(
+                    task.name,
+                    now + (state.due() > wall ? Math.min(MAX_REVIEW_MILLIS, state.due() - wall) : RECHECK_MILLIS));
+        } else if (hasThreadOrEnqueue(task)) {
+            retry(task, state);
+        } else if (wall < AttemptFailover.extendAt(state)) {
+            deadlines.add(task.name, now + AttemptFailover.extendAt(state) - wall);
+        } else {
+            table.update(task.name, Objects.requireNonNullElse(AttemptFailover.extended(state, wall), state));
+        }
+    }
+
+    /** Writes the entry again from time to time, so that it does not expire. */
+    private void refresh(String name, JobState state) {
+        table.update(name, state);
+        deadlines.add(name, now + MAX_REVIEW_MILLIS);
+    }
+
+    /** Runs a task, or watches its run on another node. Called while this node holds the seat. */
+    public void runIfDue(LocalTask task) {
+        JobState state = table.state(task.name);
+        if (!isCurrent()) {
+            // Others may have taken over, or know more.
+            deadlines.add(task.name, now + RECHECK_MILLIS);
+        } else if (table.entry(task.name) == null) {
+            requestPlan(task, 0);
+        } else if (state != null) {
+            switch (state.phase()) {
+                case SCHEDULED -> onScheduled(task, state);
+                case RUNNING -> onRunning(task, state);
+                case RETRY_PENDING -> onRetryPending(task, state);
+            }
+        }
+    }
+
+    private boolean isCurrent() {
+        return pauseDetector.isFresh(now, wall()) && table.isSynchronized();
+    }
+
+    /** Waits for the tick, and then requests the plan with which the run starts. */
+    private void onScheduled(LocalTask task, JobState state) {
+        refresh(task.name, state);
+        long wall = wall();
+        long after = Math.max(state.previous(), table.reached(task.name));
+        long due = state.due();
+        if (state.isBlockedByPause()) {
+            // An operator has paused it.
+        } else if (after > wall + maxSkewMillis) {
+            requestPlan(task, 0);
+        } else if (due <= after) {
+            requestPlan(task, after);
+        } else if (due > wall) {
+            deadlines.add(task.name, now + Math.min(MAX_REVIEW_MILLIS, due - wall));
+        } else if (isPlanPending(task)) {
+            deadlines.add(task.name, now + MAX_REVIEW_MILLIS);
+        } else if (reassigned(task, state) != null) {
+            requestPlan(task, after);
+        } else if (hasThreadOrEnqueue(task)) {
+            runs.reserve(task.name);
+            requestPlan(task, after);
+        }
+    }
+
+    /** Waits for the backoff, or for the node to which the attempt is assigned. */
+    private void onRetryPending(LocalTask task, JobState state) {
+        refresh(task.name, state);
+        long wall = wall();
+        long due = failover.isAssignedElsewhere(task.name, state) ? state.notBefore() : state.due();
+        // If the time is later than any retry can be, the clock that set it was ahead.
+        boolean isPlausible = state.due() - wall <= JobState.MAX_RETRY_MILLIS + maxSkewMillis;
+        if (state.isBlockedByPause()) {
+            // An operator has paused it.
+        } else if (due > wall && isPlausible) {
+            deadlines.add(task.name, now + Math.min(MAX_REVIEW_MILLIS, due - wall));
+        } else if (failover.yieldSeat(task.name, state, wall)) {
+            deadlines.add(task.name, now + JobState.FIRST_RETRY_MILLIS);
+        } else {
+            retry(task, state);
+        }
+    }
+
+    /** Waits until the run ends, or fails over if its node is gone. */
+    private void onRunning(LocalTask task, JobState state) {
+        RunOwner runner = runner(state);
+        long grace = runner.graceMillis(ports, incarnation);
+        if (grace == Long.MAX_VALUE) {
+            task.missingSince = Long.MAX_VALUE;
+            deadlines.add(task.name, now + MAX_REVIEW_MILLIS);
+            return;
+        }
+        task.missingSince = Math.min(task.missingSince, now);
+        long until = task.missingSince + grace;
+        if (now < until) {
+            deadlines.add(task.name, until);
+            return;
+        }
+        JobState orphaned = state.orphaned(runner, wall());
+        if (orphaned.isAwaitingRetry() && !orphaned.isBlockedByPause()) {
+            retry(task, orphaned);
+        } else {
+            table.update(task.name, orphaned);
+        }
+    }
+
+    private void retry(LocalTask task, JobState state) {
+        if (state.isTooLate(state.occurrence().scheduledFor(), wall())) {
+            table.update(task.name, state.givenUp(self(), "it is too late for another attempt", wall()));
+        } else {
+            begin(task, state);
+        }
+    }
+
+    /** The state with the attempt for another node, if a run that ignores its interrupt is in the way here. */
+    private @Nullable JobState reassigned(LocalTask task, JobState state) {
+        return runs.isBlocked(task.name) ? failover.reassigned(task.name, state, wall()) : null;
+    }
+
+    private RunOwner self() {
+        return new RunOwner(ports.self(), incarnation, wall());
+    }
+
+    private boolean hasThreadOrEnqueue(LocalTask task) {
+        boolean hasCapacity = runs.hasCapacityFor(task.name);
+        if (!hasCapacity) {
+            waiting.add(task.name);
+        }
+        return hasCapacity;
+    }
+
+    private void requestPlan(LocalTask task, long after) {
+        deadlines.add(task.name, now + MAX_REVIEW_MILLIS);
+        if (!isPlanPending(task)) {
+            task.pendingPlan = new PendingPlan(after, table.entry(task.name), now);
+            planner.requestPlan(task, after, wall());
+        }
+    }
+
+    /** Whether a plan was requested recently, and the client has not responded yet or has failed. */
+    private boolean isPlanPending(LocalTask task) {
+        PendingPlan open = task.pendingPlan;
+        return open != null && now - open.requestedAt() < MAX_REVIEW_MILLIS;
+    }
+
+    /**
+     * The client has computed the plan.
+     *
+     * @param plan null if it failed. It is requested again in a minute; until then the thread is free for others.
+     */
+    public void onPlanned(LocalTask task, long after, @Nullable TickPlan plan) {
+        PendingPlan pending = task.pendingPlan;
+        if (pending == null || pending.after() != after || !task.held) {
+            return;
+        }
+        if (plan == null) {
+            runs.release(task.name);
+            return;
+        }
+        String name = task.name;
+        clearPendingPlan(task);
+        ScheduleEntry entry = table.entry(name);
+        if (!Objects.equals(entry, pending.entry()) || !isCurrent()) {
+            return;
+        }
+        JobState state = entry == null ? JobState.newJob(task.declaration) : entry.state();
+        if (state != null && plan.run() == 0) {
+            table.update(name, state.planned(plan));
+            if (plan.following() == 0) {
+                // No tick follows. The request stays pending, so that it is repeated in a minute and not at once.
+                task.pendingPlan = pending;
+            }
+        } else if (state != null) {
+            begin(task, state.planned(plan));
+        }
+    }
+
+    private void begin(LocalTask task, JobState state) {
+        JobState elsewhere = reassigned(task, state);
+        if (elsewhere != null) {
+            table.update(task.name, elsewhere);
+            return;
+        }
+        if (!hasThreadOrEnqueue(task)) {
+            return;
+        }
+        task.missingSince = Long.MAX_VALUE;
+        JobState begun = state.started(self(), task.timeoutMillis);
+        TaskRun run = new TaskRun(begun, now);
+        runs.begin(task.name, run);
+        deadlines.add(task.name, run.deadline());
+        table.update(task.name, begun);
+        outputs.accept(new PartOutput.Notify(
+                new TaskNotice.Run(table.topic(), task.name, task.declaration, begun.occurrence())));
+    }
+}

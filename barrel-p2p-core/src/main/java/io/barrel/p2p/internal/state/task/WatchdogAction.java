@@ -1,0 +1,22 @@
+package io.barrel.p2p.internal.state.task;
+
+/**
+ * An action on a run that is in progress on this node: warn, interrupt or abandon.
+ *
+ * @param result what the run counts as from now on, however it ends
+ * @param ranMillis how long it has taken so far
+ */
+public record WatchdogAction(Kind kind, RunResult result, long ranMillis) {
+
+    /** This node stops. */
+    static final WatchdogAction STOP = new WatchdogAction(Kind.INTERRUPT, RunResult.REQUEUED, 0);
+
+    /** The steps, in the order in which they may follow each other. */
+    public enum Kind {
+        /** It takes too long, and has no timeout. */
+        WARN,
+        INTERRUPT,
+        /** It ignores its interrupt, and nobody waits for it any longer. */
+        ABANDON
+    }
+}

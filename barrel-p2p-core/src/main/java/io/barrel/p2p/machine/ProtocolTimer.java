@@ -1,4 +1,0 @@
-package io.barrel.p2p.machine;
-
-/** A timer of a state machine, as a value: equal values are the same timer. */
-public interface ProtocolTimer {}

@@ -1,9 +1,0 @@
-package io.barrel.p2p.relay;
-
-/** Timers of a {@link Router}; each is set once at most. */
-public enum RouterTimer implements RelayTimer {
-    /** Time to fail the searches that got no reply. */
-    EXPIRE,
-    /** Time to remove old routes. */
-    SWEEP
-}

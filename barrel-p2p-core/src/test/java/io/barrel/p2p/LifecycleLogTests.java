@@ -1,0 +1,117 @@
+package io.barrel.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.security.Cookie;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** What a node logs during a rolling restart of five, and when it finds no contact: all that matters, on one screen. */
+@Tag("long")
+class LifecycleLogTests extends LocalNodesTest {
+
+    private static final int SCREEN = 40;
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
+    private static final UnaryOperator<BarrelP2pConfig.Builder> SECRET = builder -> builder.auth(
+            AuthConfig.builder().cookie(Cookie.of("of these tests")).build());
+
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+    private final Logger ours = (Logger) LoggerFactory.getLogger("io.barrel.p2p");
+
+    @BeforeEach
+    void listen() {
+        logged.list = new CopyOnWriteArrayList<>();
+        logged.start();
+        ours.addAppender(logged);
+    }
+
+    @AfterEach
+    void stopListening() {
+        ours.detachAppender(logged);
+    }
+
+    @Test
+    void eachFitsAScreen() throws IOException {
+        LocalNode lonely = new LocalNode(
+                base, "lonely", SECRET.andThen(builder -> builder.contactNodes(List.of("127.0.0.1:9")))::apply);
+        try (lonely) {
+            lonely.start();
+            start(5, SECRET);
+            LocalNode watched = nodes.get(0);
+            int port = port(watched);
+            awaitLine(watched, port, ": 5 members");
+            assertThat(keep("start", watched, port)).hasSizeLessThan(SCREEN / 2);
+
+            for (LocalNode node : nodes.subList(1, nodes.size())) {
+                node.close();
+                awaitLine(watched, port, node.name + " left: ");
+                node.start();
+                awaitLine(watched, port, node.name + " came back: ");
+            }
+            assertThat(keep("rolling-restart", watched, port))
+                    .hasSizeLessThan(SCREEN)
+                    .noneMatch(line -> line.contains(" WARN "));
+
+            int unheard = port(lonely);
+            awaitLine(lonely, unheard, "127.0.0.1:9");
+            assertThat(keep("nobody-found", lonely, unheard)).hasSizeLessThan(SCREEN / 2);
+        }
+    }
+
+    private void awaitLine(LocalNode node, int port, String part) {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> lines(node, port).stream().anyMatch(line -> line.contains(part)));
+    }
+
+    private static int port(LocalNode node) {
+        return node.p2p.node().orElseThrow().self().address().port();
+    }
+
+    /** Those of a node's threads, and those that name it. */
+    private List<String> lines(LocalNode node, int port) {
+        return logged.list.stream()
+                .filter(event -> event.getLevel().isGreaterOrEqual(Level.INFO))
+                .filter(event -> event.getThreadName().startsWith("barrel-p2p-" + port)
+                        || (event.getKeyValuePairs() != null
+                                && event.getKeyValuePairs().stream()
+                                        .anyMatch(pair -> pair.key.equals("node") && pair.value.equals(node.name))))
+                .map(LifecycleLogTests::line)
+                .toList();
+    }
+
+    private List<String> keep(String name, LocalNode node, int port) throws IOException {
+        List<String> lines = lines(node, port);
+        Path directory = Files.createDirectories(Path.of("target", "logs"));
+        Files.write(directory.resolve(name + ".txt"), lines);
+        return lines;
+    }
+
+    private static String line(ILoggingEvent event) {
+        String logger = event.getLoggerName();
+        return "%s %-5s %s : %s"
+                .formatted(
+                        TIME.format(Instant.ofEpochMilli(event.getTimeStamp()).atOffset(ZoneOffset.UTC)),
+                        event.getLevel(),
+                        logger.substring(logger.lastIndexOf('.') + 1),
+                        event.getFormattedMessage());
+    }
+}

@@ -1,0 +1,152 @@
+package io.barrel.p2p;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.messaging.Message;
+import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.messaging.MessagingConfig;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Nested requests: handlers that call other nodes, which call back, over real QUIC on loopback. */
+class NestedRequestTests extends LocalNodesTest {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    /** Each handles "way", a list of nodes: it asks the first, with the rest, and answers with its own number and what came. */
+    private void startAsking(int count) {
+        startAsking(count, UnaryOperator.identity());
+    }
+
+    private void startAsking(int count, UnaryOperator<BarrelP2pConfig.Builder> adjust) {
+        start(count, adjust);
+        for (int i = 0; i < count; i++) {
+            int self = i;
+            nodes.get(i)
+                    .p2p
+                    .messaging()
+                    .handle(
+                            "way",
+                            message -> CompletableFuture.completedFuture(
+                                    ByteBuffer.wrap(answer(self, message).getBytes(StandardCharsets.UTF_8))));
+            nodes.get(i).p2p.messaging().handle("later", message -> later(self, "later", message));
+        }
+    }
+
+    private String answer(int self, Message message) throws Exception {
+        String way = text(message.payload());
+        return way.isEmpty()
+                ? "" + self
+                : self + ask(self, "way", way).toCompletableFuture().get();
+    }
+
+    /** The same without waiting. */
+    private CompletionStage<ByteBuffer> later(int self, String address, Message message) {
+        String way = text(message.payload());
+        CompletionStage<String> rest = way.isEmpty() ? CompletableFuture.completedFuture("") : ask(self, address, way);
+        return rest.thenApply(answer -> bytes(self + answer));
+    }
+
+    private CompletionStage<String> ask(int from, String address, String way) {
+        return nodes.get(from)
+                .p2p
+                .messaging()
+                .request(nodes.get(way.charAt(0) - '0').name, address, bytes(way.substring(1)), PATIENCE)
+                .thenApply(NestedRequestTests::text);
+    }
+
+    private static ByteBuffer bytes(String text) {
+        return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+    }
+
+    @Test
+    void handlerGetsARequestWhileItWaitsForAReply() {
+        startAsking(3);
+
+        for (String way : List.of("101", "1010101010", "000", "0110011", "120120120", "1212", "201021")) {
+            assertThat(ask(0, "way", way)).succeedsWithin(PATIENCE).isEqualTo(way);
+            assertThat(ask(0, "later", way)).succeedsWithin(PATIENCE).isEqualTo(way);
+        }
+    }
+
+    /** Else the only thread would wait for what needs a thread. */
+    @Test
+    void waitingHandlerYieldsItsSlot() {
+        startAsking(
+                2,
+                builder -> builder.messaging(
+                        MessagingConfig.builder().handlerThreads(1).build()));
+
+        for (String way : List.of("0", "11", "0110011", "100110")) {
+            assertThat(ask(0, "way", way)).succeedsWithin(PATIENCE).isEqualTo(way);
+        }
+    }
+
+    /** In all more than a node may send that is not done with. */
+    @Test
+    void handlerGetsManyNestedRequests() {
+        start(2, UnaryOperator.identity());
+        Messaging asking = nodes.get(0).p2p.messaging();
+        Messaging counting = nodes.get(1).p2p.messaging();
+        NodeId other = nodes.get(1).name;
+        AtomicInteger asked = new AtomicInteger();
+        counting.handle("count", message -> {
+            boolean first = message.payload().remaining() == 1;
+            for (int i = 0; first && i < 1_500; i++) {
+                counting.request(message.from(), "back", ByteBuffer.allocate(1_000), PATIENCE)
+                        .toCompletableFuture()
+                        .get();
+                asked.incrementAndGet();
+            }
+            return CompletableFuture.completedFuture(bytes("counted"));
+        });
+        asking.handle("back", message -> asking.request(other, "count", message.payload(), PATIENCE));
+
+        assertThat(asking.request(other, "count", bytes("1"), PATIENCE)).succeedsWithin(PATIENCE);
+        assertThat(asked).hasValue(1_500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 64})
+    void nodesCallEachOtherConcurrently(int threads) {
+        startAsking(
+                3,
+                builder -> builder.messaging(
+                        MessagingConfig.builder().handlerThreads(threads).build()));
+        List<String> ways = List.of("12", "101", "210", "120120", "0", "11", "2020");
+        List<CompletionStage<String>> answers = new ArrayList<>();
+        IntStream.range(0, 300).forEach(i -> answers.add(ask(i % 3, "way", ways.get(i % ways.size()))));
+
+        for (int i = 0; i < answers.size(); i++) {
+            assertThat(answers.get(i)).succeedsWithin(PATIENCE).isEqualTo(ways.get(i % ways.size()));
+        }
+    }
+
+    @Test
+    void requestCycleFailsWithAClearMessage() {
+        startAsking(2);
+
+        assertThat(ask(0, "way", "10".repeat(100)))
+                .failsWithin(PATIENCE)
+                .withThrowableOfType(ExecutionException.class)
+                .withMessageContaining("handlers ask each other in a circle");
+        assertThat(ask(0, "way", "101")).succeedsWithin(PATIENCE).isEqualTo("101");
+    }
+}

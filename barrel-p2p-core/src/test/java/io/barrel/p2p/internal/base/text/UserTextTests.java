@@ -1,0 +1,58 @@
+package io.barrel.p2p.internal.base.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class UserTextTests {
+
+    private static final String TEXT = "# Köln\r\norders@host-1:9100\r\n";
+
+    private static Stream<byte[]> savedForms() {
+        String marked = '\uFEFF' + TEXT;
+        return Stream.of(
+                TEXT.getBytes(StandardCharsets.UTF_8),
+                marked.getBytes(StandardCharsets.UTF_8),
+                marked.getBytes(StandardCharsets.UTF_16LE),
+                marked.getBytes(StandardCharsets.UTF_16BE),
+                TEXT.getBytes(StandardCharsets.UTF_16LE),
+                TEXT.getBytes(StandardCharsets.UTF_16BE),
+                TEXT.getBytes(Charset.forName("windows-1252")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("savedForms")
+    void everyFormInWhichEditorsSaveIsTheSameText(byte[] saved) {
+        assertThat(UserText.decode(saved)).isEqualTo(TEXT);
+    }
+
+    @Test
+    void nothingIsNoText() {
+        assertThat(UserText.decode(new byte[0])).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"a:9100", " a:9100\n", "\uFEFFa:9100", "a:9100\u00A0", "\ta:9100\u200B\r\n", "a:9100\u3000"})
+    void surroundingBlanksAreStripped(String written) {
+        assertThat(UserText.strip(written)).isEqualTo("a:9100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a:9100,", "\"a:9100\"", "'a:9100';", " “a:9100” ,", "„a:9100“", "\" a:9100 \""})
+    void separatorsAndQuotesAreNoPartOfAValue(String written) {
+        assertThat(UserText.value(written)).isEqualTo("a:9100");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ", ",", "\"\"", "\uFEFF\r\n"})
+    void blankTextIsEmpty(String written) {
+        assertThat(UserText.value(written)).isEmpty();
+    }
+}

@@ -1,0 +1,24 @@
+package io.barrel.p2p.internal.client.gossip;
+
+import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.gossip.GossipListener;
+import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.internal.protocol.plumtree.PlumtreeFixture;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a listener was told, in order. */
+final class RecordingListener implements GossipListener {
+
+    final List<String> told = new ArrayList<>();
+
+    @Override
+    public void onBroadcast(Broadcast broadcast) {
+        told.add(PlumtreeFixture.text(broadcast.payload()));
+    }
+
+    @Override
+    public void onLagged(Lagged lagged) {
+        told.add(lagged.topic() + " lost " + lagged.missed());
+    }
+}

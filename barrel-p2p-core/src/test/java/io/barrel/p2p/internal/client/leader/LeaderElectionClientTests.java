@@ -1,0 +1,70 @@
+package io.barrel.p2p.internal.client.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.state.claim.LeaderEvents;
+import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** What listeners to a leadership are told over starts and stops of their node. */
+class LeaderElectionClientTests {
+
+    private final Claims claims = new Claims(() -> Optional.empty());
+    private final LeaderElectionClient leaders = new LeaderElectionClient(claims);
+    private final List<Boolean> told = new ArrayList<>();
+
+    private void listen() {
+        leaders.campaign("rollup").listen((@Nullable Leadership leadership) -> told.add(leadership != null));
+    }
+
+    private void start() {
+        claims.runOn(Runnable::run);
+        leaders.onStarted();
+    }
+
+    private void lead(long term) {
+        Fence fence = new Fence(term, NodeId.of("a@test"));
+        claims.onNotice(new SeatNotice.Granted(LeaderEvents.NAMES.group("rollup"), 0, fence));
+    }
+
+    /** As a bean does that listens from its constructor. */
+    @Test
+    void listenerAddedBeforeTheStartIsNotified() {
+        listen();
+        assertThat(told).isEmpty();
+        start();
+        lead(1);
+        assertThat(told).containsExactly(false, true);
+    }
+
+    @Test
+    void notificationDroppedAtTheStopIsDeliveredAfterTheNextStart() {
+        start();
+        listen();
+        List<Runnable> dropped = new ArrayList<>();
+        claims.runOn(dropped::add);
+        lead(1);
+        assertThat(dropped).hasSize(1);
+        start();
+        assertThat(told).containsExactly(false, true);
+    }
+
+    @Test
+    void listenerAddedWhileStoppedIsNotifiedAfterTheNextStart() {
+        claims.runOn(task -> {
+            throw new RejectedExecutionException("the node has stopped");
+        });
+        listen();
+        start();
+        assertThat(told).containsExactly(false);
+    }
+}

@@ -1,0 +1,216 @@
+package io.barrel.p2p.internal.client.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.Messaging;
+import io.barrel.p2p.messaging.MessagingException;
+import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.messaging.MessagingStatus;
+import io.barrel.p2p.service.InstanceChoice;
+import io.barrel.p2p.service.ServiceInstance;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Which instances a call goes to. */
+class ServiceCallTests {
+
+    private final Asked asked = new Asked();
+
+    /** The last that was made. */
+    @SuppressWarnings("NullAway.Init")
+    private ServiceCall call;
+
+    /** Remembers requests, which the test answers. */
+    private static final class Asked implements Messaging {
+
+        private final List<String> nodes = new ArrayList<>();
+        private final List<CompletableFuture<ByteBuffer>> replies = new ArrayList<>();
+
+        @Override
+        public CompletionStage<ByteBuffer> request(
+                NodeId to, String address, ByteBuffer payload, Map<String, String> context, Duration timeout) {
+            nodes.add(to.name());
+            CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
+            replies.add(reply);
+            return reply;
+        }
+
+        void fail(int request, MessagingFailure failure) {
+            fail(request, new MessagingException(failure, NodeId.of("x@h"), "a", "text"));
+        }
+
+        void fail(int request, MessagingException failure) {
+            replies.get(request).completeExceptionally(failure);
+        }
+
+        @Override
+        public CompletionStage<Void> send(NodeId to, String address, ByteBuffer payload) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Subscription handle(String address, MessageHandler handler) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public MessagingStatus status() {
+            return MessagingStatus.NONE;
+        }
+    }
+
+    private CompletableFuture<ByteBuffer> call(Duration timeout) {
+        return call(timeout, 3, InstanceChoice.roundRobin(), false);
+    }
+
+    private CompletableFuture<ByteBuffer> call(
+            Duration timeout, int offering, InstanceChoice choice, boolean repeatable) {
+        List<ServiceInstance> instances = IntStream.range(0, offering)
+                .mapToObj(i -> NodeId.of((char) ('a' + i) + "@h"))
+                .map(node -> new ServiceInstance("s", node, Map.of(), Instant.EPOCH))
+                .toList();
+        call = new ServiceCall(
+                asked, instances, ByteBuffer.allocate(0), Map.of(), timeout, choice, repeatable, System::nanoTime);
+        return call.start();
+    }
+
+    /** A failure of a message that never went on a link. */
+    private static MessagingException unsent(MessagingFailure failure) {
+        return new MessagingException(failure, NodeId.of("x@h"), "a", "text", false);
+    }
+
+    @Test
+    void instanceThatDidNotHandleItIsFollowedByAnother() {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
+        asked.fail(0, MessagingFailure.NO_HANDLER);
+        asked.fail(1, MessagingFailure.REJECTED);
+        asked.replies.get(2).complete(ByteBuffer.allocate(3));
+        assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
+        assertThat(asked.nodes).containsExactlyInAnyOrder("a", "b", "c");
+    }
+
+    @Test
+    void callThatMayHaveBeenHandledIsNotRepeated() {
+        for (MessagingFailure failure :
+                List.of(MessagingFailure.UNREACHABLE, MessagingFailure.TIMEOUT, MessagingFailure.REMOTE_ERROR)) {
+            asked.nodes.clear();
+            asked.replies.clear();
+            CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
+            asked.fail(0, failure);
+            assertThat(call).isCompletedExceptionally();
+            assertThat(asked.nodes).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNREACHABLE", "OVERLOADED", "UNKNOWN_NODE"})
+    void callThatWasNotSentGoesToAnother(MessagingFailure failure) {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
+        asked.fail(0, unsent(failure));
+        asked.replies.get(1).complete(ByteBuffer.allocate(3));
+        assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
+    }
+
+    @Test
+    void repeatableCallGoesToAnotherAlsoIfItMayHaveBeenHandled() {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, InstanceChoice.roundRobin(), true);
+        asked.fail(0, MessagingFailure.UNREACHABLE);
+        asked.replies.get(1).complete(ByteBuffer.allocate(3));
+        assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REMOTE_ERROR", "TOO_LARGE", "STOPPED"})
+    void whatAnotherWouldAnswerLikewiseIsNotRepeated(MessagingFailure failure) {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, InstanceChoice.roundRobin(), true);
+        asked.fail(0, failure);
+        assertThat(call).isCompletedExceptionally();
+        assertThat(asked.nodes).hasSize(1);
+    }
+
+    @Test
+    void repeatableCallDoesNotWaitForASuspect() {
+        CompletableFuture<ByteBuffer> reply = call(Duration.ofSeconds(5), 2, InstanceChoice.roundRobin(), true);
+        call.onSuspected(NodeId.of("b@h"));
+        assertThat(asked.nodes).containsExactly("a");
+
+        call.onSuspected(NodeId.of("a@h"));
+        assertThat(asked.replies.get(0)).isCancelled();
+        assertThat(asked.nodes).containsExactly("a", "b");
+
+        call.onSuspected(NodeId.of("b@h"));
+        assertThat(reply).isNotDone();
+        asked.replies.get(1).complete(ByteBuffer.allocate(3));
+        assertThat(reply).isCompletedWithValue(ByteBuffer.allocate(3));
+    }
+
+    @Test
+    void callThatMustNotBeHandledTwiceWaitsForASuspect() {
+        CompletableFuture<ByteBuffer> reply = call(Duration.ofSeconds(5), 2, InstanceChoice.roundRobin(), false);
+
+        call.onSuspected(NodeId.of("a@h"));
+
+        assertThat(asked.nodes).containsExactly("a");
+        assertThat(reply).isNotDone();
+    }
+
+    @Test
+    void triesAreBounded() {
+        CompletableFuture<ByteBuffer> call =
+                call(Duration.ofSeconds(5), ServiceCall.MAX_TRIES + 5, InstanceChoice.roundRobin(), true);
+        for (int i = 0; i < ServiceCall.MAX_TRIES; i++) {
+            assertThat(call).isNotDone();
+            asked.fail(i, MessagingFailure.REJECTED);
+        }
+        assertThat(call).isCompletedExceptionally();
+        assertThat(asked.nodes).hasSize(ServiceCall.MAX_TRIES);
+    }
+
+    @Test
+    void callFailsIfItsChoiceThrowsOnARetry() {
+        InstanceChoice once = instances -> {
+            if (instances.size() < 3) {
+                throw new IllegalStateException("no idea");
+            }
+            return instances.get(0);
+        };
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, once, false);
+        asked.fail(0, MessagingFailure.REJECTED);
+        assertThat(call)
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withMessageContaining("no idea");
+    }
+
+    @Test
+    void allRefuse() {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
+        for (int i = 0; i < 3; i++) {
+            asked.fail(i, MessagingFailure.NO_HANDLER);
+        }
+        assertThat(call).isCompletedExceptionally();
+        assertThat(asked.nodes).hasSize(3);
+    }
+
+    @Test
+    void cancelledCallCancelsItsRequestAndTriesNobodyElse() {
+        CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
+        call.cancel(true);
+        assertThat(asked.replies.get(0)).isCancelled();
+        assertThat(asked.nodes).hasSize(1);
+    }
+}

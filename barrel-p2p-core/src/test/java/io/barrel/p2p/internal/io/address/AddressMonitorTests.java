@@ -1,0 +1,122 @@
+package io.barrel.p2p.internal.io.address;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.io.address.HostInterface.Kind;
+import io.barrel.p2p.internal.io.address.HostInterface.Lifetime;
+import io.barrel.p2p.internal.io.discovery.LogCapture;
+import io.barrel.p2p.internal.io.link.FakeLink;
+import io.barrel.p2p.internal.io.link.LinkTable;
+import io.barrel.p2p.internal.io.link.ManualLoop;
+import io.barrel.p2p.internal.runtime.link.NoOpLinkOwner;
+import io.barrel.p2p.transport.LinkConfig;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AddressMonitorTests {
+
+    private static final NodeId SELF = NodeId.of("self@test");
+    private static final PeerAddress FIRST = new PeerAddress("10.0.0.7", 9_100);
+
+    private final ManualLoop loop = new ManualLoop();
+    private final LinkTable links = new LinkTable(SELF, LinkConfig.DEFAULT, loop, new NoOpLinkOwner());
+    private final List<PeerAddress> moves = new ArrayList<>();
+    private String host = FIRST.host();
+
+    private SelfAddress start(boolean chosen) {
+        SelfAddress own = new SelfAddress(new Peer(SELF, FIRST), chosen);
+        new AddressMonitor(
+                        own,
+                        this::addresses,
+                        links,
+                        () -> 2,
+                        loop,
+                        Runnable::run,
+                        () -> moves.add(own.self().address()))
+                .start();
+        return own;
+    }
+
+    private LocalAddresses addresses() {
+        if (host.isEmpty()) {
+            throw new UncheckedIOException("no list", new IOException("busy"));
+        }
+        try {
+            HostInterface.Address address = new HostInterface.Address(InetAddress.getByName(host), 24, Lifetime.STABLE);
+            return LocalAddresses.of(List.of(new HostInterface("eth0", 2, Kind.CARD, List.of(address))), List.of());
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException(host, e);
+        }
+    }
+
+    private void link(PeerAddress told, PeerAddress seen) {
+        Session session = new Session(1, 1, List.of(), told, 1, 0, 64, "default", Map.of(), seen, false);
+        links.linkUp(FakeLink.from(NodeId.of("peer@test"), session), null);
+    }
+
+    @Test
+    void nodeMovesWithItsHost() {
+        SelfAddress own = start(false);
+        loop.advance(60_000);
+        assertThat(moves).isEmpty();
+
+        host = "10.0.0.8";
+        loop.advance(AddressMonitor.PERIOD + AddressMonitor.SHORT_PERIOD);
+
+        assertThat(moves).containsExactly(new PeerAddress("10.0.0.8", 9_100));
+        assertThat(own.self().address()).isEqualTo(moves.get(0));
+    }
+
+    @Test
+    void addressThatWasSetStays() {
+        host = "10.0.0.8";
+        start(true);
+        link(FIRST, new PeerAddress(host, 9_100));
+
+        try (LogCapture log = new LogCapture("io.barrel.p2p.address.AddressUpkeep")) {
+            loop.advance(60_000);
+
+            assertThat(moves).isEmpty();
+            assertThat(log.messages(Level.WARN))
+                    .singleElement()
+                    .asString()
+                    .contains("10.0.0.7:9100", "10.0.0.8:9100", "barrel.p2p.advertise-address");
+        }
+    }
+
+    @Test
+    void whatPeersSawBeforeTheAddressChangedSaysNothingOfTheNewOne() {
+        start(false);
+        link(new PeerAddress("10.0.0.6", 9_100), new PeerAddress("203.0.113.5", 41_002));
+
+        try (LogCapture log = new LogCapture("io.barrel.p2p.address.AddressUpkeep")) {
+            loop.advance(60_000);
+
+            assertThat(log.messages(Level.WARN)).isEmpty();
+        }
+    }
+
+    @Test
+    void failedAddressLookupIsRetried() {
+        start(false);
+        host = "";
+        loop.advance(60_000);
+        assertThat(moves).isEmpty();
+
+        host = "10.0.0.8";
+        loop.advance(60_000);
+
+        assertThat(moves).hasSize(1);
+    }
+}

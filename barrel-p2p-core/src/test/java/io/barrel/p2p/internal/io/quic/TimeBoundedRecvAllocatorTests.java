@@ -1,0 +1,40 @@
+package io.barrel.p2p.internal.io.quic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.RecvByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class TimeBoundedRecvAllocatorTests {
+
+    private final EmbeddedChannel socket = new EmbeddedChannel();
+    private final AtomicLong now = new AtomicLong();
+    private final RecvByteBufAllocator.ExtendedHandle reads =
+            (RecvByteBufAllocator.ExtendedHandle) new TimeBoundedRecvAllocator(1_200, now::get).newHandle();
+
+    /** Reads packets that take so long each until the turn ends; returns how many. */
+    private int turn(long nanosEach) {
+        reads.reset(socket.config());
+        int packets = 0;
+        do {
+            reads.lastBytesRead(reads.guess());
+            reads.incMessagesRead(1);
+            now.addAndGet(nanosEach);
+            packets++;
+        } while (reads.continueReading(() -> true));
+        return packets;
+    }
+
+    @Test
+    void costlyPacketsEndAReadLoopEarly() {
+        assertThat(turn(TimeBoundedRecvAllocator.MAX_READ_NANOS / 4)).isEqualTo(4);
+        assertThat(turn(TimeBoundedRecvAllocator.MAX_READ_NANOS * 2)).isEqualTo(1);
+    }
+
+    @Test
+    void readLoopHasABoundedNumberOfPackets() {
+        assertThat(turn(0)).isEqualTo(64);
+    }
+}

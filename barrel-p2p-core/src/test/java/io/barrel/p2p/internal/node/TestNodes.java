@@ -1,0 +1,116 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
+import io.barrel.p2p.membership.HyParViewConfig;
+import io.barrel.p2p.messaging.MessagingConfig;
+import io.barrel.p2p.relay.RelayConfig;
+import io.barrel.p2p.replica.PartConfig;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.roster.RosterConfig;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/** Whole nodes under test, with default settings and one map. */
+final class TestNodes {
+
+    static final String MAP = "m";
+
+    /** The only one that a handler is for. */
+    static final String ADDRESS = "desk";
+
+    static final Peer SELF = new Peer(NodeId.of("self@h"), new PeerAddress("h", 9_100));
+
+    /** Links to nobody. */
+    private static final TestLinks ALONE = node -> false;
+
+    /** Links that are heard, direct and never busy. */
+    @FunctionalInterface
+    interface TestLinks extends NodeLinks {
+
+        @Override
+        default boolean receivedWithin(NodeId node, long millis) {
+            return isLinked(node);
+        }
+
+        @Override
+        default boolean isDirect(NodeId node) {
+            return isLinked(node);
+        }
+
+        @Override
+        default boolean isCongested(NodeId node) {
+            return false;
+        }
+
+        @Override
+        default boolean isCapable(NodeId node, String capability) {
+            return isLinked(node);
+        }
+
+        @Override
+        default int lanes() {
+            return 8;
+        }
+
+        @Override
+        default boolean isWritable(NodeId node, int lane) {
+            return isLinked(node);
+        }
+    }
+
+    private TestNodes() {}
+
+    /** A node without links. */
+    static NodeMachine node(
+            long incarnation, LongSupplier wall, RandomGenerator random, Consumer<ProtocolOutput> outputs) {
+        return node(incarnation, wall, ALONE, random, outputs);
+    }
+
+    static NodeMachine node(
+            long incarnation,
+            LongSupplier wall,
+            NodeLinks links,
+            RandomGenerator random,
+            Consumer<ProtocolOutput> outputs) {
+        NodePorts ports = new NodePorts(
+                node -> 0,
+                links,
+                new RevocationRegistry(SELF.node(), "c", List.of()),
+                ADDRESS::equals,
+                wall,
+                random,
+                random,
+                new NodeMemory(Long.MAX_VALUE));
+        return new NodeMachine(settings(incarnation), ports, new RecordingEffects<>(outputs));
+    }
+
+    static NodeSettings settings(long incarnation, PartConfig... parts) {
+        return new NodeSettings(
+                SELF,
+                incarnation,
+                Map.of(),
+                HyParViewConfig.DEFAULT,
+                GossipConfig.DEFAULT,
+                ReplicaConfig.DEFAULT,
+                RosterConfig.DEFAULT,
+                MessagingConfig.DEFAULT,
+                RelayConfig.DEFAULT,
+                true,
+                List.of(MAP),
+                375,
+                1_500,
+                30_000,
+                List.of(parts),
+                null);
+    }
+}

@@ -1,0 +1,115 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.barrel.p2p.fuzz.DecoderContract;
+import io.barrel.p2p.fuzz.FuzzedRandom;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A node writes to a map while a peer lies about it. */
+class LwwMapStateFuzzTests {
+
+    private static final String MAP = "m";
+    private static final NodeId PEER = ReplicaNet.node("peer");
+
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private ReplicaMessage asked = FuzzedReplica.none();
+    private long now;
+
+    /** One object of the class gets every input: what a scene holds is in another. */
+    @FuzzTest
+    void everyWriteIsAnsweredOnceAndReadAtOnce(FuzzedDataProvider data) {
+        new LwwMapStateFuzzTests().play(new FuzzedRandom(data));
+    }
+
+    private void play(FuzzedRandom random) {
+        HybridClock clock = new HybridClock(() -> ReplicaNet.EPOCH + now, Duration.ofMinutes(1));
+        LwwMapState part = new LwwMapState(
+                MAP,
+                ReplicaConfig.DEFAULT,
+                ReplicaNet.node("self"),
+                clock,
+                random,
+                new RecordingEffects<>(outputs::add));
+        FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
+        while (random.hasMore()) {
+            now += random.nextInt(4) == 0 ? random.nextInt(60_000) : 0;
+            if (random.nextInt(3) == 0) {
+                write(part, random);
+            } else {
+                part.handle(input(random, hostile), now);
+                assertThat(outputs).noneMatch(PartOutput.Answered.class::isInstance);
+            }
+            for (ProtocolOutput output : outputs) {
+                if (output instanceof RecordingEffects.Send send) {
+                    asked = send.message(ReplicaEnvelope.class).message();
+                }
+            }
+            outputs.clear();
+        }
+    }
+
+    private void write(LwwMapState part, FuzzedRandom random) {
+        ByteString value = random.nextInt(3) == 0 ? null : value(random);
+        MapCommand command = new MapCommand(MAP, key(random), value);
+
+        part.handle(new StateInput.Execute(command), now);
+
+        List<PartOutput.Answered> answers = outputs.stream()
+                .filter(PartOutput.Answered.class::isInstance)
+                .map(PartOutput.Answered.class::cast)
+                .toList();
+        assertThat(answers).singleElement().satisfies(answered -> {
+            assertThat(answered.command()).isSameAs(command);
+            if (answered.answer().outcome() == CommandResult.Outcome.DONE) {
+                assertThat(part.map().get(command.key())).isEqualTo(value);
+            }
+        });
+    }
+
+    private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
+        return switch (random.nextInt(7)) {
+            case 0 -> new ReplicaInput.NeighborUp(PEER);
+            case 1 -> new ReplicaInput.NeighborDown(PEER);
+            case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
+            case 3 -> new ReplicaInput.Delta(PEER, List.of(entry(random), entry(random)));
+            case 4 -> new StateInput.KeepTombstones(random.nextBoolean());
+            case 5 -> new StateInput.IncarnationChanged(now, random.nextBoolean());
+            default ->
+                new ReplicaInput.Received(
+                        PEER,
+                        DecoderContract.decoded(() -> hostile.message(asked))
+                                .flatMap(said -> said)
+                                .orElse(asked));
+        };
+    }
+
+    private static ByteString key(FuzzedRandom random) {
+        return random.nextInt(16) == 0 ? ByteString.EMPTY : ReplicaNet.bytes("k" + random.nextInt(8));
+    }
+
+    private static ByteString value(FuzzedRandom random) {
+        return random.nextInt(16) == 0
+                ? ByteString.copyFrom(new byte[ReplicaEntry.MAX_VALUE + 1])
+                : ReplicaNet.bytes("v" + random.nextInt(3));
+    }
+
+    private ReplicaEntry entry(FuzzedRandom random) {
+        long timestamp = (ReplicaNet.EPOCH + random.nextInt(120_000)) << 16;
+        ByteString version = random.nextInt(8) == 0
+                ? ReplicaNet.bytes("x")
+                : new LwwVersion(timestamp + random.nextInt(3), PEER).toVersion();
+        return new ReplicaEntry(
+                ReplicaNet.bytes("k" + random.nextInt(8)), version, random.nextBoolean() ? null : value(random));
+    }
+}

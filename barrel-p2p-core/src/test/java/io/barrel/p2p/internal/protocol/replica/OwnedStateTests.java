@@ -1,0 +1,117 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class OwnedStateTests {
+
+    private static final long WALL = 1_700_000_000_000L;
+    private static final long LIFE = (WALL - 1_000) << 16;
+    private static final NodeId SELF = NodeId.of("self@h");
+    private static final NodeId OTHER = NodeId.of("other@h");
+    private static final ByteString VALUE = ByteString.copyFromUtf8("value");
+
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final Part part = new Part();
+
+    /** A command to write entries. */
+    private record Say(List<String> subjects) implements StateCommand {
+
+        @Override
+        public String stateName() {
+            return "part";
+        }
+    }
+
+    /** Keeps the decoded entries that it is shown, as many as there are. */
+    private final class Part extends OwnedState {
+
+        private final List<OwnedEntry> shown = new ArrayList<>();
+
+        Part() {
+            super(
+                    "part",
+                    ReplicaConfig.DEFAULT,
+                    new StatePorts(
+                            SELF,
+                            LIFE,
+                            new HybridClock(() -> WALL, Duration.ofMinutes(1)),
+                            () -> WALL,
+                            () -> false,
+                            node -> new MemberLiveness(LIFE, true, false),
+                            new SplittableRandom(1)),
+                    new RecordingEffects<>(outputs::add));
+        }
+
+        @Override
+        protected CommandResult apply(StateCommand command) {
+            ((Say) command).subjects().forEach(subject -> publish(subject, VALUE));
+            return CommandResult.DONE;
+        }
+
+        @Override
+        protected void check(OwnedEntry entry) {
+            shown.add(entry);
+        }
+
+        @Override
+        protected void onChanged(OwnedEntry entry, boolean forgotten) {
+            shown.add(entry);
+            shown.add(entryOf(entry.name(), entry.owner()));
+        }
+
+        @Override
+        protected void onInput(StateInput input) {}
+    }
+
+    @Test
+    void entryOfAnotherNodeIsDecodedOnce() {
+        ReplicaEntry entry = new OwnedEntry("subject", OTHER, LIFE, LIFE, VALUE).encode();
+        part.handle(new ReplicaInput.Delta(OTHER, List.of(entry)), 0);
+
+        assertThat(part.shown).hasSize(3).allSatisfy(shown -> assertThat(shown).isSameAs(part.shown.get(0)));
+    }
+
+    private List<OwnedEntry> broadcast() {
+        List<OwnedEntry> entries = outputs.stream()
+                .filter(ReplicaOutput.Broadcast.class::isInstance)
+                .flatMap(output -> ((ReplicaOutput.Broadcast) output).entries().stream())
+                .map(OwnedEntry::decode)
+                .toList();
+        outputs.clear();
+        return entries;
+    }
+
+    @Test
+    void onlyTheLastOfSeveralEntriesAboutASubjectIsBroadcast() {
+        part.handle(new StateInput.Execute(new Say(List.of("a", "b", "a", "c"))), 0);
+
+        List<OwnedEntry> broadcast = broadcast();
+        assertThat(broadcast).extracting(OwnedEntry::name).containsExactly("b", "a", "c");
+        assertThat(broadcast).isSortedAccordingTo(Comparator.comparingLong(OwnedEntry::timestamp));
+    }
+
+    @Test
+    void allIsBroadcastAgainInANewIncarnation() {
+        List<String> subjects =
+                IntStream.range(0, 5_000).mapToObj(i -> "subject-" + i).toList();
+        part.handle(new StateInput.Execute(new Say(subjects)), 0);
+        assertThat(broadcast()).extracting(OwnedEntry::name).isEqualTo(subjects);
+
+        part.handle(new StateInput.IncarnationChanged(LIFE + 1, false), 0);
+        assertThat(broadcast()).hasSize(subjects.size()).allMatch(entry -> entry.incarnation() == LIFE + 1);
+    }
+}

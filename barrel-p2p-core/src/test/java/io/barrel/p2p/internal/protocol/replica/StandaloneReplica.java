@@ -1,0 +1,28 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+
+/** The surroundings of a durable replica whose node has no contacts. */
+public final class StandaloneReplica {
+
+    private StandaloneReplica() {}
+
+    /** Ports without a limit on memory, and without members. */
+    public static SyncPorts ports(StatePorts of) {
+        return new SyncPorts(
+                of.self(),
+                of.wallMillis(),
+                new NodeMemory(Long.MAX_VALUE).data(),
+                SyncPorts.MAX_TOMBSTONES,
+                20_000,
+                () -> false,
+                () -> false);
+    }
+
+    /** Starts a part, which is synchronized at once. */
+    public static <P extends DurableState> P started(P part) {
+        part.handle(new SyncInput.Started(), 0);
+        part.handle(new SyncInput.ContactsTried(ContactSearchResult.ALONE), 0);
+        return part;
+    }
+}

@@ -1,0 +1,12 @@
+package io.barrel.p2p.internal.protocol.rpc;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.barrel.p2p.fuzz.DecoderContract;
+
+class MessageCodecFuzzTests {
+
+    @FuzzTest
+    void whatDecodesEncodesToTheSame(byte[] input) {
+        DecoderContract.survives(input, MessageCodec::decode, MessageCodec::encode);
+    }
+}

@@ -1,0 +1,24 @@
+package io.barrel.p2p.internal.protocol.stream;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.barrel.p2p.fuzz.DecoderContract;
+import java.util.Optional;
+
+class StreamOpenCodecFuzzTests {
+
+    @FuzzTest
+    void requestThatDecodesEncodesToTheSame(byte[] input) {
+        DecoderContract.survives(
+                input,
+                message -> Optional.of(StreamOpenCodec.decode(message)),
+                (StreamOpenRequest of) -> StreamOpenCodec.encode(of));
+    }
+
+    @FuzzTest
+    void replyThatDecodesEncodesToTheSame(byte[] input) {
+        DecoderContract.survives(
+                input,
+                message -> Optional.of(StreamOpenCodec.decodeReply(message)),
+                (StreamOpenReply of) -> StreamOpenCodec.encode(of));
+    }
+}

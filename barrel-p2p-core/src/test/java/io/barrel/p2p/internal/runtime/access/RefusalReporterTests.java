@@ -1,0 +1,92 @@
+package io.barrel.p2p.internal.runtime.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.base.framing.Frame;
+import io.barrel.p2p.internal.io.discovery.LogCapture;
+import io.barrel.p2p.internal.node.NodeFrames;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Declined;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.runtime.metrics.NodeStatistics;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class RefusalReporterTests {
+
+    private static final NodeId A = NodeId.of("a@h");
+    private static final NodeId FAR = NodeId.of("far@h");
+
+    private final LogCapture log = new LogCapture("io.barrel.p2p.access.Refusals");
+    private final List<Frame> sent = new ArrayList<>();
+    private final RefusalReporter refusals =
+            new RefusalReporter(new NodeStatistics(), A::equals, (peer, frame) -> sent.add(frame));
+
+    @AfterEach
+    void closeLog() {
+        log.close();
+    }
+
+    @Test
+    void linkedPeerIsNotifiedOnceAnHourOfWhatWasRefusedAndWhy() {
+        for (long now = 0; now <= RefusalReporter.REPEAT_MILLIS; now += 60_000) {
+            refusals.onRefused(new NodeOutput.Refused(A, "an entry of the roster", Refusal.FULL), false, now);
+            refusals.onRefused(new NodeOutput.Refused(FAR, "an entry of the roster", Refusal.FULL), false, now);
+        }
+
+        assertThat(sent)
+                .hasSize(2)
+                .allSatisfy(frame -> assertThat(NodeFrames.decode(frame))
+                        .map(message -> ((ReplicaFrame) message).message())
+                        .contains(new Declined(0, "an entry of the roster", "full")));
+    }
+
+    @Test
+    void whatOnlyThisNodeCanJudgeIsNotReported() {
+        for (Refusal refusal : List.of(Refusal.FORGED, Refusal.ECHO, Refusal.BUSY)) {
+            refusals.onRefused(new NodeOutput.Refused(A, "an entry", refusal), false, 0);
+        }
+
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void peerThatRefusesIsNamedWithTheReasonAndWhatToCheck() {
+        refusals.onDeclined(A, new Declined(0, "an entry of the roster", "clock_skew"), false, 0);
+
+        assertThat(log.warnings())
+                .containsExactly(
+                        "a@h refuses an entry of the roster that this node sent: its time stamp is further ahead of the"
+                                + " clock there than barrel.p2p.replica.max-clock-skew; check the clocks of both hosts"
+                                + " (clock_skew)");
+    }
+
+    @Test
+    void futureEntriesAreReportedIfTheyPersistWithoutKnownClockSkew() {
+        NodeOutput.Refused future = new NodeOutput.Refused(A, "an entry", Refusal.CLOCK_SKEW);
+
+        refusals.onRefused(future, false, 0);
+        refusals.onRefused(future, false, 59_999);
+        assertThat(sent).isEmpty();
+        refusals.onRefused(future, true, 60_000);
+        assertThat(sent).hasSize(1);
+        assertThat(log.warnings()).isEmpty();
+        refusals.onRefused(future, false, 61_000);
+
+        assertThat(log.warnings()).containsExactly("Refused from a@h: an entry (CLOCK_SKEW)");
+    }
+
+    @Test
+    void peerCannotFillTheLog() {
+        for (int i = 0; i < 1_000; i++) {
+            refusals.onDeclined(A, new Declined(0, "line\nbreak " + i, "word" + i), false, i);
+            refusals.onDeclined(A, new Declined(0, "an entry", "full"), false, i);
+        }
+
+        assertThat(log.warnings()).hasSize(2).allMatch(line -> !line.contains("\n"));
+    }
+}

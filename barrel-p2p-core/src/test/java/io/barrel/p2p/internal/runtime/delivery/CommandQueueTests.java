@@ -1,0 +1,169 @@
+package io.barrel.p2p.internal.runtime.delivery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.base.memory.NodeMemory;
+import io.barrel.p2p.internal.io.link.ManualLoop;
+import io.barrel.p2p.internal.node.NodeInput;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.MapCommand;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
+import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.runtime.loop.ManualExecutor;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.service.ServiceCommand;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CommandQueueTests {
+
+    private static final int MANY = 10 * CommandQueue.MAX_BATCH;
+
+    private static final int VALUE = 64 << 10;
+
+    private final ManualLoop loop = new ManualLoop();
+    private final NodeMemory memory = new NodeMemory(16 << 20);
+    private final ManualExecutor threads = new ManualExecutor();
+    private final List<StateCommand> told = new ArrayList<>();
+    private final List<Integer> inputs = new ArrayList<>();
+    private final LoopCallQueue requests = new LoopCallQueue(loop, new CompletionBatcher(threads, loop));
+    private final CommandQueue commands = new CommandQueue(NodeId.of("a@test"), loop, requests, this::handle, memory);
+
+    /** How long the machine takes for an input, in milliseconds. */
+    private long slowness;
+
+    private void handle(NodeInput input) {
+        List<StateCommand> next = ((NodeInput.Execute) input).commands();
+        told.addAll(next);
+        inputs.add(next.size());
+        loop.pass(slowness);
+        next.forEach(command -> commands.onResult(new PartOutput.Answered(command, CommandResult.DONE)));
+    }
+
+    private List<StateCommand> many() {
+        return IntStream.range(0, MANY)
+                .<StateCommand>mapToObj(i -> new ServiceCommand.Withdraw("service-" + i))
+                .toList();
+    }
+
+    private List<CompletableFuture<CommandResult>> tell(List<StateCommand> all) {
+        return all.stream().map(commands::submit).toList();
+    }
+
+    @Test
+    void burstYieldsTheLoopAndCompletesInOrder() {
+        List<StateCommand> all = many();
+        List<CompletableFuture<CommandResult>> answers = tell(all);
+        List<Integer> before = new ArrayList<>();
+        loop.execute(() -> before.add(told.size()));
+        loop.advance(0);
+        threads.runAll();
+
+        assertThat(before).containsExactly(CommandQueue.MAX_BATCH);
+        assertThat(told).isEqualTo(all);
+        assertThat(inputs).hasSize(CommandQueue.MAX_BATCH + 9).endsWith(CommandQueue.MAX_BATCH);
+        assertThat(answers).allSatisfy(answer -> assertThat(answer).isCompletedWithValue(CommandResult.DONE));
+    }
+
+    @Test
+    void batchesShrinkWhileTheyAreSlow() {
+        slowness = 2;
+        tell(many());
+        loop.advance(1_000);
+        assertThat(inputs).containsSequence(16, 8, 4, 4);
+
+        inputs.clear();
+        slowness = 0;
+        tell(many());
+        loop.advance(0);
+        assertThat(inputs).containsSequence(4, 5, 6).contains(CommandQueue.MAX_BATCH);
+    }
+
+    @Test
+    void otherTasksDoNotWaitForAllOfManySlowOnes() {
+        slowness = 2;
+        tell(many());
+        List<Integer> before = new ArrayList<>();
+        requests.post(() -> before.add(told.size()));
+
+        loop.advance(10_000);
+
+        assertThat(before).containsExactly(CommandQueue.MAX_BATCH);
+        assertThat(told).hasSize(MANY);
+    }
+
+    @Test
+    void fewAreAppliedAtOnceInEachIteration() {
+        for (int turn = 0; turn < 3; turn++) {
+            List<CompletableFuture<CommandResult>> answers = tell(many().subList(0, CommandQueue.MAX_BATCH));
+            loop.advance(0);
+            threads.runAll();
+            assertThat(answers).allMatch(CompletableFuture::isDone);
+        }
+        assertThat(inputs).hasSize(3 * CommandQueue.MAX_BATCH).containsOnly(1);
+    }
+
+    /** Otherwise a job whose end is refused would count as running until the node stops. */
+    @Test
+    void whatNobodyRepeatsIsTakenHoweverManyOthersAreInFlight() {
+        for (int i = 0; i < CommandQueue.MAX_PENDING; i++) {
+            assertThat(commands.submit(new ServiceCommand.Withdraw("service"))).isNotDone();
+        }
+        assertThat(commands.submit(new ServiceCommand.Withdraw("service"))).isCompletedExceptionally();
+        CompletableFuture<CommandResult> end = commands.submit(new ClaimCommand.Quit("group"));
+
+        loop.advance(0);
+        threads.runAll();
+        assertThat(end).isCompletedWithValue(CommandResult.DONE);
+    }
+
+    private CompletableFuture<CommandResult> put(int key) {
+        return commands.submit(
+                new MapCommand("prices", ByteString.copyFromUtf8("key-" + key), ByteString.copyFrom(new byte[VALUE])));
+    }
+
+    @Test
+    void whatWaitsTakesAQuarterOfTheMemoryAndTheRefusalNamesTheProperty() {
+        List<CompletableFuture<CommandResult>> answers =
+                IntStream.range(0, 100).mapToObj(this::put).toList();
+
+        assertThat(answers.stream().filter(CompletableFuture::isDone))
+                .hasSize(100 - (4 << 20) / (VALUE + NodeMemory.MESSAGE_OVERHEAD_BYTES))
+                .allSatisfy(answer -> assertThat(answer)
+                        .failsWithin(Duration.ZERO)
+                        .withThrowableThat()
+                        .withMessageContaining("the 4 MiB for changes of maps and reminders are taken already")
+                        .withMessageContaining("memory.heap-percent"));
+        assertThat(commands.submit(new ServiceCommand.Withdraw("prices")))
+                .as("brings nothing")
+                .isNotDone();
+
+        loop.advance(0);
+        threads.runAll();
+        assertThat(memory.sent().used()).isZero();
+        assertThat(memory.changes().used()).isZero();
+        assertThat(put(0)).isNotDone();
+    }
+
+    @Test
+    void allAreAppliedBeforeTheNodeLeaves() {
+        List<CompletableFuture<CommandResult>> answers = tell(many());
+        List<Integer> before = new ArrayList<>();
+        loop.execute(() -> {
+            commands.flush();
+            before.add(told.size());
+        });
+        loop.advance(0);
+        threads.runAll();
+        assertThat(before).containsExactly(MANY);
+        assertThat(answers).allMatch(CompletableFuture::isDone);
+    }
+}

@@ -1,0 +1,33 @@
+package io.barrel.p2p.internal.runtime.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ExecutorShutdownTests {
+
+    private final ManualExecutor executor = new ManualExecutor();
+    private final List<String> ran = new ArrayList<>();
+
+    @Test
+    void whatDidNotBeginInTimeIsDropped() {
+        executor.execute(() -> ran.add("task"));
+        ExecutorShutdown.close(executor, 1);
+
+        assertThat(executor.isTerminated()).isTrue();
+        assertThat(ran).isEmpty();
+    }
+
+    /** Somebody waits for a future that such a task completes. */
+    @Test
+    void whatMustBeFinishedRunsHereIfItDidNotBeginInTime() {
+        executor.execute(() -> ran.add("one"));
+        executor.execute(() -> ran.add("two"));
+        ExecutorShutdown.closeAndRunPending(executor, 1);
+
+        assertThat(executor.isTerminated()).isTrue();
+        assertThat(ran).containsExactly("one", "two");
+    }
+}

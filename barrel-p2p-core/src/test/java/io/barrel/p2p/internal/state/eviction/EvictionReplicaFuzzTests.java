@@ -1,0 +1,144 @@
+package io.barrel.p2p.internal.state.eviction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.fuzz.DecoderContract;
+import io.barrel.p2p.fuzz.FuzzedRandom;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
+import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Other nodes send arbitrary evictions, while members and clocks change. */
+class EvictionReplicaFuzzTests {
+
+    private static final long EPOCH = 1_700_000_000_000L;
+    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final NodeId SELF = NodeId.of("self@h");
+    private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
+    private static final List<String> CACHES = List.of("a", "b/c");
+
+    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private final Set<String> untold = new HashSet<>();
+    private ReplicaMessage said = FuzzedReplica.none();
+    private long wall = EPOCH;
+    private long now;
+
+    /** One object of the class gets every input: what a scene holds is in another. */
+    @FuzzTest
+    void whatIsEvictedHereIsTold(FuzzedDataProvider data) {
+        new EvictionReplicaFuzzTests().play(new FuzzedRandom(data));
+    }
+
+    private void play(FuzzedRandom random) {
+        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
+        StatePorts ports = new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
+        EvictionReplica replica =
+                new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
+        FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
+        while (random.hasMore()) {
+            long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
+            now += passes;
+            wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
+            replica.handle(input(random, hostile), now);
+            check();
+        }
+        now += BroadcastCoalescer.INTERVAL_MILLIS;
+        replica.handle(new StateInput.WakeUp(), now);
+        check();
+        assertThat(untold).isEmpty();
+    }
+
+    private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
+        NodeId peer = NODES.get(1 + random.nextInt(2));
+        return switch (random.nextInt(10)) {
+            case 0, 1 -> {
+                Eviction eviction = eviction(random);
+                untold.add(eviction.subject());
+                yield new StateInput.Execute(new EvictionCommand.Evict(List.of(eviction), false));
+            }
+            case 2 -> new StateInput.Execute(new EvictionCommand.Watch());
+            case 3 -> {
+                roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                yield new StateInput.MemberChanged(peer);
+            }
+            case 4 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
+            case 5 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
+            case 6, 7 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
+            case 8 -> new StateInput.WakeUp();
+            default ->
+                new ReplicaInput.Received(
+                        peer,
+                        DecoderContract.decoded(() -> hostile.message(said))
+                                .flatMap(message -> message)
+                                .orElse(said));
+        };
+    }
+
+    private void check() {
+        for (ProtocolOutput output : outputs) {
+            if (output instanceof RecordingEffects.Send send) {
+                said = send.message(ReplicaEnvelope.class).message();
+            } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
+                for (ReplicaEntry entry : broadcast.entries()) {
+                    OwnedEntry owned = OwnedEntry.decode(entry);
+                    assertThat(owned.owner()).isEqualTo(SELF);
+                    untold.remove(owned.name());
+                }
+            } else if (output instanceof PartOutput.Notify notify
+                    && notify.notice() instanceof EvictionNotice.Received heard) {
+                assertThat(heard.evictions())
+                        .isNotEmpty()
+                        .allSatisfy(eviction ->
+                                assertThat(Eviction.of(eviction.subject())).isEqualTo(eviction));
+            }
+        }
+        outputs.clear();
+    }
+
+    private static Eviction eviction(FuzzedRandom random) {
+        String cache = random.any(CACHES);
+        return random.nextInt(4) == 0
+                ? Eviction.ofAll(cache)
+                : new Eviction(cache, new KeyHash(random.nextInt(3), random.nextInt(2)));
+    }
+
+    private static ReplicaEntry entry(FuzzedRandom random) {
+        ReplicaEntry entry = new OwnedEntry(
+                        eviction(random).subject(),
+                        random.any(NODES),
+                        random.nextInt(8) == 0 ? random.nextLong() : LIFE + random.nextInt(3),
+                        (EPOCH + random.nextInt(400_000) - 200_000) << 16,
+                        ByteString.EMPTY)
+                .encode();
+        return random.nextInt(8) == 0
+                ? new ReplicaEntry(ByteString.copyFrom(random.bytes(60)), entry.version(), null)
+                : entry;
+    }
+}

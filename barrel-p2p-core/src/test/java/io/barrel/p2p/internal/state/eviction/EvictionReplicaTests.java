@@ -1,0 +1,226 @@
+package io.barrel.p2p.internal.state.eviction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.cache.CachesEmptied;
+import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.scope.Scope;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** What one node makes of evictions. */
+class EvictionReplicaTests {
+
+    private static final long EPOCH = 1_700_000_000_000L;
+    private static final long LONG_AGO = (EPOCH - 3_600_000) << 16;
+    private static final NodeId SELF = NodeId.of("self@h");
+    private static final NodeId OTHER = NodeId.of("other@h");
+    private static final int MOST = 5;
+
+    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private long wall = EPOCH;
+    private long now;
+    private final EvictionReplica replica = replica();
+
+    private EvictionReplica replica() {
+        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
+        StatePorts ports =
+                new StatePorts(SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1));
+        return new EvictionReplica(
+                ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MOST);
+    }
+
+    private List<ProtocolOutput> handle(StateInput input) {
+        outputs.clear();
+        replica.handle(input, now);
+        return List.copyOf(outputs);
+    }
+
+    private List<ProtocolOutput> evict(String key) {
+        return handle(
+                new StateInput.Execute(new EvictionCommand.Evict(List.of(new Eviction("c", KeyHash.of(key))), false)));
+    }
+
+    private List<ProtocolOutput> advance(Duration time) {
+        now += time.toMillis();
+        wall += time.toMillis();
+        return handle(new StateInput.WakeUp());
+    }
+
+    private static List<Integer> broadcasts(List<ProtocolOutput> outputs) {
+        return outputs.stream()
+                .filter(ReplicaOutput.Broadcast.class::isInstance)
+                .map(output -> ((ReplicaOutput.Broadcast) output).entries().size())
+                .toList();
+    }
+
+    @Test
+    void firstEvictionGoesOutAtOnceAndThoseThatFollowTogether() {
+        assertThat(broadcasts(evict("a"))).containsExactly(1);
+        assertThat(broadcasts(evict("b"))).isEmpty();
+        assertThat(outputs).contains(new PartOutput.Wake(BroadcastCoalescer.INTERVAL_MILLIS));
+        assertThat(broadcasts(evict("c"))).isEmpty();
+        assertThat(broadcasts(evict("c"))).isEmpty();
+        assertThat(broadcasts(advance(Duration.ofMillis(20)))).containsExactly(2);
+        assertThat(broadcasts(advance(Duration.ofMillis(20)))).isEmpty();
+        assertThat(broadcasts(evict("d"))).containsExactly(1);
+    }
+
+    @Test
+    void tooManyEvictionsBecomeOneOfTheWholeCache() {
+        for (int i = 0; i < 3 * MOST; i++) {
+            evict("key-" + i);
+        }
+        assertThat(replica.size()).isEqualTo(MOST + 1);
+        List<ProtocolOutput> sent = advance(Duration.ofSeconds(1));
+        assertThat(broadcasts(sent)).containsExactly(MOST);
+        assertThat(sent)
+                .anySatisfy(output -> assertThat(output)
+                        .isInstanceOfSatisfying(
+                                ReplicaOutput.Broadcast.class,
+                                broadcast -> assertThat(broadcast.entries())
+                                        .anyMatch(entry ->
+                                                entry.key().toStringUtf8().equals("c/\0self@h"))));
+    }
+
+    /** The entries that reach other nodes if these evictions are broadcast together. */
+    private List<ReplicaEntry> broadcastTogether(Eviction... evictions) {
+        advance(Duration.ofSeconds(1));
+        return handle(new StateInput.Execute(new EvictionCommand.Evict(List.of(evictions), false))).stream()
+                .filter(ReplicaOutput.Broadcast.class::isInstance)
+                .flatMap(output -> ((ReplicaOutput.Broadcast) output).entries().stream())
+                .toList();
+    }
+
+    private List<Eviction> received(List<ReplicaEntry> entries) {
+        outputs.clear();
+        replica().handle(new ReplicaInput.Delta(OTHER, entries), now);
+        return outputs.stream()
+                .filter(PartOutput.Notify.class::isInstance)
+                .flatMap(output ->
+                        ((EvictionNotice.Received) ((PartOutput.Notify) output).notice()).evictions().stream())
+                .toList();
+    }
+
+    @Test
+    void conditionArrivesWithItsEviction() {
+        Eviction conditional = new Eviction("c", KeyHash.of("a"), KeyHash.of("value"));
+        Eviction plain = new Eviction("c", KeyHash.of("b"));
+        assertThat(received(broadcastTogether(conditional, plain))).containsExactly(conditional, plain);
+    }
+
+    @Test
+    void legacyKeysClearTheCacheOnlyOnTheLastRelease() {
+        Eviction legacy = new Eviction("c", EvictionBus.LEGACY_KEYS);
+        List<ReplicaEntry> entries = broadcastTogether(legacy, legacy);
+        assertThat(entries).map(entry -> OwnedEntry.decode(entry).name()).containsExactly("c/");
+        assertThat(received(entries)).isEmpty();
+
+        assertThat(received(broadcastTogether(Eviction.ofAll("c"), legacy, legacy)))
+                .as("a clear that it replaces")
+                .containsExactly(Eviction.ofAll("c"));
+    }
+
+    @Test
+    void evictionOfTheLastReleaseMayBeOfAnyLegacyKey() {
+        Eviction eviction = new Eviction("c", KeyHash.of("a"));
+        for (ByteString value : List.of(ByteString.EMPTY, ByteString.fromHex("01ff"), ByteString.fromHex("7f"))) {
+            ReplicaEntry entry = new OwnedEntry(eviction.subject(), OTHER, LONG_AGO, wall << 16, value).encode();
+            assertThat(received(List.of(entry))).containsExactly(eviction, new Eviction("c", EvictionBus.LEGACY_KEYS));
+        }
+    }
+
+    @Test
+    void nodeThatLeftRefusesEvictionsAndFlushesPendingOnes() {
+        evict("a");
+        evict("b");
+        assertThat(broadcasts(handle(new StateInput.Leaving()))).containsExactly(1);
+        assertThat(evict("c"))
+                .filteredOn(PartOutput.Answered.class::isInstance)
+                .singleElement()
+                .satisfies(answered -> assertThat(
+                                ((PartOutput.Answered) answered).answer().outcome())
+                        .isEqualTo(CommandResult.Outcome.REFUSED));
+        handle(new ReplicaInput.NeighborUp(OTHER));
+        assertThat(evict("d"))
+                .filteredOn(PartOutput.Answered.class::isInstance)
+                .singleElement()
+                .satisfies(answered ->
+                        assertThat(((PartOutput.Answered) answered).answer()).isEqualTo(CommandResult.DONE));
+    }
+
+    @Test
+    void memberThatReturnsAfterLongMayHaveEvictedWhatNobodyRemembers() {
+        handle(new StateInput.Execute(new EvictionCommand.Watch()));
+        stand(true, LONG_AGO);
+        stand(false, LONG_AGO);
+        live(Duration.ofMinutes(2));
+        assertThat(stand(true, LONG_AGO)).isEmpty();
+        stand(false, LONG_AGO);
+        live(Duration.ofMinutes(3));
+        assertThat(stand(true, LONG_AGO))
+                .containsExactly(
+                        new PartOutput.Notify(new EvictionNotice.Missed()),
+                        new PartOutput.Emit(new CachesEmptied("apart")));
+        stand(false, LONG_AGO);
+        live(Duration.ofMinutes(3));
+        assertThat(stand(true, wall << 16)).as("a member that has restarted").isEmpty();
+    }
+
+    private List<ProtocolOutput> stand(boolean present, long incarnation) {
+        roster.put(OTHER, new MemberLiveness(incarnation, present, false));
+        return handle(new StateInput.MemberChanged(OTHER));
+    }
+
+    private void live(Duration time) {
+        for (long passed = 0; passed < time.toMillis(); passed += 30_000) {
+            advance(Duration.ofSeconds(30));
+        }
+    }
+
+    @Test
+    void machineThatSleptShowsByEitherClock() {
+        PartOutput.Emit emptied = new PartOutput.Emit(new CachesEmptied("paused"));
+        handle(new StateInput.Execute(new EvictionCommand.Watch()));
+        live(Duration.ofMinutes(10));
+        assertThat(outputs).doesNotContain(emptied);
+        wall += 200_000;
+        assertThat(handle(new StateInput.WakeUp())).contains(emptied);
+        assertThat(handle(new StateInput.WakeUp())).doesNotContain(emptied);
+        now += 200_000;
+        assertThat(handle(new StateInput.WakeUp())).contains(emptied);
+    }
+
+    @Test
+    void evictionsWrittenWhileTheClockWasAheadAreRepublished() {
+        wall += Duration.ofHours(1).toMillis();
+        evict("a");
+        wall -= Duration.ofHours(1).toMillis();
+        now += 1_000;
+        assertThat(broadcasts(handle(new StateInput.IncarnationChanged(LONG_AGO, true))))
+                .containsExactly(1);
+        assertThat(replica.size()).isOne();
+    }
+}

@@ -1,0 +1,154 @@
+package io.barrel.p2p.internal.state.map;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.api.FuzzedDataProvider;
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.barrel.p2p.fuzz.DecoderContract;
+import io.barrel.p2p.fuzz.FuzzedRandom;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Other nodes send arbitrary map entries, while members and clocks change. */
+class MapsReplicaFuzzTests {
+
+    private static final long EPOCH = 1_700_000_000_000L;
+    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final NodeId SELF = NodeId.of("self@h");
+    private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
+    private static final List<String> MAPS = List.of("a", "b");
+
+    private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private ReplicaMessage said = FuzzedReplica.none();
+    private long wall = EPOCH;
+    private long now;
+
+    /** One object of the class gets every input: what a scene holds is in another. */
+    @FuzzTest
+    void everyWriteIsAnsweredAndReadAtOnceAndNothingMoreIsShownThanHeld(FuzzedDataProvider data) {
+        new MapsReplicaFuzzTests().play(new FuzzedRandom(data));
+    }
+
+    private void play(FuzzedRandom random) {
+        HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
+        StatePorts ports = new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
+        MapsReplica replica = StandaloneReplica.started(new MapsReplica(
+                ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add)));
+        FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
+        while (random.hasMore()) {
+            long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
+            now += passes;
+            wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
+            if (random.nextInt(3) == 0) {
+                write(replica, random);
+            } else {
+                replica.handle(input(random, hostile), now);
+            }
+            for (ProtocolOutput output : outputs) {
+                if (output instanceof RecordingEffects.Send send) {
+                    said = send.message(ReplicaEnvelope.class).message();
+                }
+            }
+            outputs.clear();
+            int shown = replica.view().maps().stream()
+                    .mapToInt(map -> map.entries() + map.hidden())
+                    .sum();
+            assertThat(shown).isLessThanOrEqualTo(replica.map().replica().size());
+        }
+    }
+
+    private void write(MapsReplica replica, FuzzedRandom random) {
+        String map = random.any(MAPS);
+        ByteString key = key(random);
+        ByteString value = ByteString.copyFromUtf8("v" + random.nextInt(3));
+        MapChange change = switch (random.nextInt(6)) {
+            case 0 -> new MapChange.Remove(map, key, List.of());
+            case 1 -> new MapChange.Clear(map);
+            default ->
+                new MapChange.Put(
+                        map, key, value, random.nextInt(3) * 30_000L, random.nextBoolean(), 1 + random.nextInt(5));
+        };
+        replica.handle(new StateInput.Execute(change), now);
+        List<CommandResult> answers = outputs.stream()
+                .filter(PartOutput.Answered.class::isInstance)
+                .map(output -> ((PartOutput.Answered) output).answer())
+                .toList();
+        assertThat(answers).hasSize(1);
+        if (answers.get(0).outcome() == CommandResult.Outcome.DONE) {
+            assertThat(replica.view().get(map, key)).isEqualTo(change instanceof MapChange.Put ? value : null);
+        }
+    }
+
+    private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
+        NodeId peer = NODES.get(1 + random.nextInt(2));
+        return switch (random.nextInt(10)) {
+            case 0 -> new ReplicaInput.NeighborUp(peer);
+            case 1 -> new ReplicaInput.NeighborDown(peer);
+            case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
+            case 3, 4 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
+            case 5 -> {
+                roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                yield new StateInput.MemberChanged(peer);
+            }
+            case 6 -> new StateInput.WakeUp();
+            case 7 -> new StateInput.IncarnationChanged(LIFE + random.nextInt(3), random.nextBoolean());
+            case 8 -> random.nextBoolean() ? new StateInput.Leaving() : new StateInput.KeepTombstones(true);
+            default ->
+                new ReplicaInput.Received(
+                        peer,
+                        DecoderContract.decoded(() -> hostile.message(said))
+                                .flatMap(message -> message)
+                                .orElse(said));
+        };
+    }
+
+    private static ByteString key(FuzzedRandom random) {
+        return ByteString.copyFromUtf8("k" + random.nextInt(5));
+    }
+
+    private ReplicaEntry entry(FuzzedRandom random) {
+        ByteString key = random.nextInt(8) == 0 ? ByteString.EMPTY : key(random);
+        ByteBuffer stamp = ByteBuffer.allocate(Long.BYTES)
+                .putLong((EPOCH + random.nextInt(200_000)) << 16)
+                .flip();
+        ByteString version = ByteString.copyFrom(stamp)
+                .concat(ByteString.copyFromUtf8(random.any(NODES).value()));
+        MapValue value = new MapValue(
+                ByteString.copyFromUtf8("x"),
+                random.nextBoolean() ? 0 : EPOCH + random.nextInt(400_000),
+                random.nextBoolean() ? 0 : EPOCH + random.nextInt(400_000),
+                random.nextBoolean() ? 0 : LIFE + random.nextInt(3));
+        return new ReplicaEntry(
+                random.nextInt(8) == 0
+                        ? ByteString.copyFrom(random.bytes(10))
+                        : MapEntryCodec.encode(new MapKey(random.any(MAPS), key)),
+                version,
+                switch (random.nextInt(8)) {
+                    case 0, 1 -> null;
+                    case 2 -> ByteString.copyFrom(random.bytes(20));
+                    default -> MapEntryCodec.encode(value);
+                });
+    }
+}

@@ -1,0 +1,319 @@
+package io.barrel.p2p.internal.state.reminder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.claim.ClaimConfig;
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.ProtocolOutput;
+import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
+import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.state.claim.ClaimCommand;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.internal.state.claim.GroupScopes;
+import io.barrel.p2p.internal.state.claim.SeatNotice;
+import io.barrel.p2p.internal.state.job.ScheduleCommand;
+import io.barrel.p2p.internal.state.job.ScheduleNotice;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.TaskNotice;
+import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.schedule.RemindersUnattended;
+import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** What one node does for reminders. */
+class ReminderSchedulerTests {
+
+    private static final long EPOCH = 1_800_000_000_000L;
+    private static final NodeId SELF = NodeId.of("self@h");
+
+    private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private long now;
+
+    /** How often the wall-clock time was read in this step. Each review of a reminder does so, a few times at most. */
+    private int reads;
+
+    /** The greatest number of them in one step. */
+    private int mostReads;
+
+    private final StatePorts ports = new StatePorts(
+            SELF,
+            EPOCH << 16,
+            new HybridClock(this::wall, Duration.ofMinutes(1)),
+            this::wall,
+            () -> false,
+            node -> null,
+            new Random(1));
+    private final ClaimReplica claims = new ClaimReplica(
+            ClaimConfig.DEFAULT,
+            GroupScopes.NONE,
+            ReplicaConfig.DEFAULT,
+            ports,
+            (group, before, after) -> List.of(),
+            new RecordingEffects<>(output -> {}));
+    private final ScheduleReplica replica = StandaloneReplica.started(new ScheduleReplica(
+            ScheduleConfig.builder().threads(2).build(),
+            ReplicaConfig.DEFAULT,
+            ports,
+            StandaloneReplica.ports(ports),
+            claims.view(),
+            new RecordingEffects<>(outputs::add)));
+
+    private long wall() {
+        reads++;
+        return EPOCH + now;
+    }
+
+    private void handle(StateInput input) {
+        claims.handle(new StateInput.WakeUp(), now);
+        reads = 0;
+        replica.handle(input, now);
+        mostReads = Math.max(mostReads, reads);
+    }
+
+    private void submit(ReminderCommand command) {
+        handle(new StateInput.Execute(command));
+    }
+
+    private void advance(Duration time) {
+        now += time.toMillis();
+        handle(new StateInput.WakeUp());
+    }
+
+    /** Handles a topic alone. */
+    private void have(String topic) {
+        submit(new ReminderCommand.Handle(topic, 0));
+        for (int seat = 0; seat < ReminderTopic.SEATS; seat++) {
+            handle(new StateInput.Notified(new SeatNotice.Granted("reminder:" + topic, seat, new Fence(1, SELF))));
+        }
+    }
+
+    private void schedule(String topic, String name, Duration delay) {
+        submit(new ReminderCommand.Set(topic, name, Reminder.in(delay).state(wall())));
+    }
+
+    private <N> List<N> notices(Class<N> type) {
+        return outputs.stream()
+                .filter(PartOutput.Notify.class::isInstance)
+                .map(output -> ((PartOutput.Notify) output).notice())
+                .filter(type::isInstance)
+                .map(type::cast)
+                .toList();
+    }
+
+    private void end(TaskNotice.Run run, RunResult result) {
+        outputs.clear();
+        submit(new ReminderCommand.Ended(
+                run.topic(), run.name(), run.turn().scheduledFor(), run.turn().attempt(), result));
+    }
+
+    @Test
+    void busyTopicLeavesThreadsToOthers() {
+        have("busy");
+        have("calm");
+        for (int i = 0; i < 10; i++) {
+            schedule("busy", "b" + i, Duration.ofSeconds(1));
+        }
+        advance(Duration.ofSeconds(1));
+        List<TaskNotice.Run> first = notices(TaskNotice.Run.class);
+        assertThat(first).hasSize(2).allMatch(run -> run.topic().equals("busy"));
+        schedule("calm", "c", Duration.ZERO);
+        end(first.get(0), RunResult.DONE);
+        assertThat(notices(TaskNotice.Run.class))
+                .extracting(TaskNotice.Run::topic)
+                .containsExactly("calm");
+    }
+
+    @Test
+    void remindersThatCannotBeReadLeaveTheThreadsToOthers() {
+        have("t");
+        for (String name : List.of("a", "b")) {
+            submit(new ReminderCommand.Set(
+                    "t", name, Reminder.every(Duration.ofSeconds(1)).state(wall())));
+        }
+        schedule("t", "c", Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
+        assertThat(notices(TaskNotice.Run.class)).isEmpty();
+        notices(ReminderPlanRequest.class)
+                .forEach(
+                        asked -> submit(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), null)));
+        assertThat(notices(TaskNotice.Run.class))
+                .extracting(TaskNotice.Run::name)
+                .containsExactly("c");
+    }
+
+    @Test
+    void retiringNodeInterruptsHandlersAndRequeuesTheirReminders() {
+        have("t");
+        schedule("t", "a", Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
+        assertThat(notices(TaskNotice.Run.class)).hasSize(1);
+        handle(new StateInput.Execute(new ScheduleCommand.Retire()));
+        assertThat(outputs).contains(new PartOutput.Order(new ClaimCommand.Quit("reminder:t")));
+        assertThat(notices(ScheduleNotice.Retired.class)).isEmpty();
+        advance(Duration.ofSeconds(15));
+        assertThat(notices(TaskNotice.Intervene.class)).hasSize(1);
+        advance(Duration.ofSeconds(2));
+        assertThat(notices(ScheduleNotice.Retired.class)).hasSize(1);
+        assertThat(replica.reminders().get("t", "a")).isNotNull().matches(JobState::isAwaitingRetry);
+    }
+
+    @Test
+    void retiringNodeTakesNoOtherTopic() {
+        handle(new StateInput.Execute(new ScheduleCommand.Retire()));
+        submit(new ReminderCommand.Handle("t", 0));
+        assertThat(outputs).noneMatch(PartOutput.Order.class::isInstance);
+    }
+
+    @Test
+    void seatIsGivenAwayAtOnceThoughAHandlerIsAtWork() {
+        have("t");
+        schedule("t", "a", Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
+        TaskNotice.Run run = notices(TaskNotice.Run.class).get(0);
+        int seat = ReminderTopic.seat("a");
+        handle(new StateInput.Notified(new SeatNotice.Releasing("reminder:t", seat, new Fence(1, SELF))));
+        assertThat(outputs)
+                .contains(new PartOutput.Order(
+                        new ClaimCommand.ReleasedAll("reminder:t", Map.of(seat, new Fence(1, SELF)))));
+        end(run, RunResult.DONE);
+        assertThat(replica.reminders().get("t", "a")).isNotNull().matches(JobState::isFinished);
+    }
+
+    @Test
+    void payloadIsKeptUntilTheReminderIsOver() {
+        have("t");
+        Reminder reminder =
+                Reminder.in(Duration.ofSeconds(1)).payload(new byte[1000]).attempts(1);
+        for (String name : List.of("a", "b")) {
+            submit(new ReminderCommand.Set("t", name, reminder.state(wall())));
+        }
+        advance(Duration.ofSeconds(1));
+        List<TaskNotice.Run> runs = notices(TaskNotice.Run.class);
+        assertThat(runs).hasSize(2).allMatch(run -> run.declaration().payload().size() == 1000);
+        end(runs.get(0), RunResult.DONE);
+        end(runs.get(1), new RunResult(RunResult.Kind.FAILED, "no luck"));
+        assertThat(payload("a")).isZero();
+        assertThat(payload("b")).as("comes again on demand").isEqualTo(1000);
+    }
+
+    private int payload(String name) {
+        JobState state = Objects.requireNonNull(replica.reminders().get("t", name), "a state");
+        return state.declaration().payload().size();
+    }
+
+    @Test
+    void finishedReminderExpiresAfterTenMinutes() {
+        have("t");
+        schedule("t", "a", Duration.ofSeconds(1));
+        advance(Duration.ofSeconds(1));
+        end(notices(TaskNotice.Run.class).get(0), RunResult.DONE);
+        now += Duration.ofMinutes(9).toMillis();
+        handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
+        assertThat(replica.reminders().get("t", "a")).isNotNull();
+        now += Duration.ofMinutes(2).toMillis();
+        handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
+        assertThat(replica.reminders().get("t", "a")).isNull();
+    }
+
+    @Test
+    void topicThatNobodyHandlesIsReportedOnceWhileItHasRemindersToCome() {
+        schedule("t", "a", Duration.ofDays(1));
+        schedule("cancelled", "b", Duration.ofDays(1));
+        submit(new ReminderCommand.Cancel("cancelled", "b"));
+        outputs.clear();
+        for (int i = 0; i < 5; i++) {
+            advance(Duration.ofMinutes(1));
+        }
+        assertThat(outputs)
+                .filteredOn(PartOutput.Emit.class::isInstance)
+                .containsExactly(new PartOutput.Emit(new RemindersUnattended("t")));
+    }
+
+    /** Goes on until nothing is left to be done at once. */
+    private void finish() {
+        do {
+            outputs.clear();
+            handle(new StateInput.WakeUp());
+        } while (outputs.contains(new PartOutput.Wake(0)));
+    }
+
+    @Test
+    void manyRemindersAreReviewedInSmallSteps() {
+        int portion = ReminderScheduler.MAX_REVIEWS_PER_STEP;
+        JobState midnight = Reminder.in(Duration.ofDays(1)).state(wall());
+        for (int i = 0; i < 20 * portion; i++) {
+            submit(new ReminderCommand.Set("t", "r" + i, midnight));
+            outputs.clear();
+        }
+        assertThat(mostReads).isLessThan(20);
+        have("t");
+        finish();
+        assertThat(mostReads).as("with a new handler").isBetween(portion, 5 * portion);
+        advance(Duration.ofDays(1));
+        finish();
+        advance(Duration.ofSeconds(1));
+        finish();
+        assertThat(replica.reminders().states().filter(state -> state.runner() != null))
+                .as("as many as there are threads")
+                .hasSize(2);
+        assertThat(mostReads).as("when all are due").isLessThan(5 * portion);
+        submit(new ReminderCommand.Quit("t"));
+        finish();
+        assertThat(mostReads).as("without a handler").isLessThan(5 * portion);
+    }
+
+    @Test
+    void topicsAreBounded() {
+        JobState state = Reminder.in(Duration.ofDays(1)).state(wall());
+        for (int i = 0; i < Reminders.MAX_TOPICS; i++) {
+            submit(new ReminderCommand.Set("t" + i, "r", state));
+        }
+        assertThat(answer()).isEqualTo(CommandResult.DONE);
+        submit(new ReminderCommand.Set("one-more", "r", state));
+        assertThat(answer().detail()).contains("belongs in the name");
+    }
+
+    @Test
+    void noMoreAreTakenThanTheBound() {
+        JobState state = Reminder.in(Duration.ofDays(1)).state(wall());
+        for (int i = 0; i < Reminders.MAX_REMINDERS; i++) {
+            submit(new ReminderCommand.Set("t", "r" + i, state));
+            outputs.clear();
+        }
+        submit(new ReminderCommand.Set("t", "one-more", state));
+        assertThat(answer().outcome()).isEqualTo(CommandResult.Outcome.FULL);
+        outputs.clear();
+        submit(new ReminderCommand.Set("t", "r1", state));
+        assertThat(answer()).isEqualTo(CommandResult.DONE);
+        outputs.clear();
+        submit(new ReminderCommand.Cancel("t", "r1"));
+        submit(new ReminderCommand.Set("t", "one-more", state));
+        assertThat(answer()).isEqualTo(CommandResult.DONE);
+    }
+
+    private CommandResult answer() {
+        return outputs.stream()
+                .filter(PartOutput.Answered.class::isInstance)
+                .map(output -> ((PartOutput.Answered) output).answer())
+                .reduce((one, other) -> other)
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,78 @@
+package io.barrel.p2p.internal.state.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.client.schedule.RemindersClient;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** What the application is told about its reminders. */
+class RemindersClientTests {
+
+    private static RemindersClient of(StubClaimPort node) {
+        return new RemindersClient(
+                () -> Optional.of(node),
+                new Claims(() -> Optional.of(node)),
+                Runnable::run,
+                new NotRunning(LoggerFactory.getLogger(RemindersClientTests.class)),
+                entry -> CompletableFuture.completedFuture(null));
+    }
+
+    @Test
+    void reminderThatTheNodeCouldNotTakeIsNotAcknowledged() {
+        RemindersClient reminders = of(new StubClaimPort(CommandResult.refused("see its log")));
+        assertThat(reminders.schedule("t", "a", Reminder.in(Duration.ofDays(1))).toCompletableFuture())
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(IllegalStateException.class)
+                .withMessageContaining("the reminder a");
+    }
+
+    /** Nobody repeats them: the reminder would count as running until the node stops. */
+    @Test
+    void handlerAndTheEndOfItsWorkAreTakenHoweverMuchTheNodeHasToDo() {
+        StubClaimPort node = new StubClaimPort(CommandResult.DONE);
+        RemindersClient reminders = of(node);
+        reminders.handle("t", occurrence -> {});
+        reminders.onNotice(new TaskNotice.Run(
+                "t",
+                "a",
+                new TaskDefinition("", Missed.ONCE, 0, 1),
+                OccurrenceState.of(StubClaimPort.WALL_MILLIS, 0, 0)));
+        assertThat(node.commands).hasSize(2).allMatch(StateCommand::isMandatory);
+        reminders.schedule("t", "a", Reminder.in(Duration.ofDays(1)));
+        assertThat(node.commands).hasSize(3).last().matches(command -> !command.isMandatory());
+    }
+
+    @Test
+    void textOfARecurrenceIsBounded() {
+        StubClaimPort node = new StubClaimPort(CommandResult.DONE);
+        RemindersClient reminders = of(node);
+        record Wordy(String text) implements Recurrence {
+
+            @Override
+            public Instant after(Instant time) {
+                return time.plusSeconds(60);
+            }
+        }
+        reminders.recurrences("wordy", Wordy::new);
+        reminders.schedule("t", "a", Reminder.every(new Wordy("wordy:" + "x".repeat(494))));
+        assertThat(node.commands).hasSize(1);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> reminders.schedule("t", "a", Reminder.every(new Wordy("wordy:" + "x".repeat(495)))))
+                .withMessageContaining("500");
+    }
+}

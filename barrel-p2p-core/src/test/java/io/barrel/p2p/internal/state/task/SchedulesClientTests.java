@@ -1,0 +1,70 @@
+package io.barrel.p2p.internal.state.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.client.schedule.SchedulesClient;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.state.job.ScheduleCommand;
+import io.barrel.p2p.internal.state.job.ScheduleNotice;
+import io.barrel.p2p.schedule.Missed;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.ScheduledJob;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** What the application is told about the jobs of its node. */
+class SchedulesClientTests {
+
+    private static SchedulesClient of(StubClaimPort node) {
+        Claims claims = new Claims(() -> Optional.of(node));
+        claims.runOn(Runnable::run);
+        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), claims);
+        schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
+        return schedules;
+    }
+
+    @Test
+    void retireCompletesForEveryCaller() {
+        StubClaimPort node = new StubClaimPort(CommandResult.DONE);
+        SchedulesClient schedules = of(node);
+        CompletableFuture<Void> first = schedules.retire(false);
+        CompletableFuture<Void> second = schedules.retire(false);
+        assertThat(first).isNotDone();
+        schedules.onNotice(new ScheduleNotice.Retired());
+        assertThat(first).isCompleted();
+        assertThat(second).isCompleted();
+        assertThat(node.commands)
+                .filteredOn(ScheduleCommand.Retire.class::isInstance)
+                .hasSize(1);
+    }
+
+    @Test
+    void nodeThatCannotRetireKeepsNobodyWaiting() {
+        assertThat(of(new StubClaimPort(CommandResult.refused("see its log"))).retire(false))
+                .isCompleted();
+    }
+
+    @Test
+    void nodeWaitsForTheLastRunOfAJobThatItNoLongerHas() {
+        StubClaimPort node = new StubClaimPort(CommandResult.DONE);
+        SchedulesClient schedules = new SchedulesClient(() -> Optional.of(node), new Claims(() -> Optional.of(node)));
+        List<Runnable> threads = new ArrayList<>();
+        schedules.runOn(threads::add);
+        ScheduledJob job = schedules.schedule("a", Recurrence.every(Duration.ofMinutes(1)), occurrence -> {});
+        schedules.onNotice(new TaskNotice.Run(
+                ScheduleCodec.JOBS,
+                "a",
+                new TaskDefinition("", Missed.ONCE, 0, 1),
+                new OccurrenceState(StubClaimPort.WALL_MILLIS, 0, 1, 0, 0)));
+        job.close();
+        assertThat(schedules.retire(false)).isNotDone();
+        schedules.onStopped();
+        threads.get(0).run();
+        assertThat(schedules.retire(false)).as("without jobs and runs").isDone();
+    }
+}

@@ -1,0 +1,82 @@
+package io.barrel.p2p.test.internal.memory;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/** A serial executor under virtual time, each task in its own event. Awaiting its termination advances the time. */
+final class MemoryExecutor extends AbstractExecutorService {
+
+    private final SimulatedProcess process;
+    private final BlockingQueue<Runnable> tasks;
+    private boolean running;
+    private volatile boolean shutDown;
+
+    MemoryExecutor(SimulatedProcess process, int capacity) {
+        this.process = process;
+        this.tasks = new LinkedBlockingQueue<>(capacity);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (shutDown || process.isDead()) {
+            throw new RejectedExecutionException("the executor is shut down");
+        }
+        if (!tasks.offer(task)) {
+            throw new RejectedExecutionException(tasks.size() + " tasks wait");
+        }
+        process.after(0, this::runNext);
+    }
+
+    private void runNext() {
+        if (running) {
+            // The task that runs is letting time pass. The next one runs after it.
+            return;
+        }
+        running = true;
+        try {
+            Runnable task = tasks.poll();
+            if (task != null) {
+                SimulatedProcess.runGuarded(task);
+            }
+        } finally {
+            running = false;
+        }
+        if (!tasks.isEmpty()) {
+            process.after(0, this::runNext);
+        }
+    }
+
+    @Override
+    public void shutdown() {
+        shutDown = true;
+    }
+
+    @Override
+    public List<Runnable> shutdownNow() {
+        shutDown = true;
+        List<Runnable> left = new ArrayList<>();
+        tasks.drainTo(left);
+        return left;
+    }
+
+    @Override
+    public boolean isShutdown() {
+        return shutDown;
+    }
+
+    @Override
+    public boolean isTerminated() {
+        return shutDown && (process.isDead() || (tasks.isEmpty() && !running));
+    }
+
+    @Override
+    public boolean awaitTermination(long timeout, TimeUnit unit) {
+        return process.time().advanceUntil(this::isTerminated, Duration.ofMillis(unit.toMillis(timeout)));
+    }
+}

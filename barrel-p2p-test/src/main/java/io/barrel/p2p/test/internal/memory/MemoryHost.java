@@ -1,0 +1,144 @@
+package io.barrel.p2p.test.internal.memory;
+
+import io.barrel.p2p.internal.io.link.TransportConfig;
+import io.barrel.p2p.internal.runtime.engine.BoundTransport;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.wire.PeerAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The machine on which a node runs. It provides the runtime of the node, and stays the same when the node is restarted.
+ */
+public final class MemoryHost implements NodeRuntime {
+
+    private final MemoryNetwork network;
+    private final PeerAddress address;
+    private final SplittableRandom random;
+    private final Clock clock;
+    private SimulatedProcess process;
+    private final MemoryStore store = new MemoryStore();
+    private Duration clockAhead = Duration.ZERO;
+
+    MemoryHost(MemoryNetwork network, PeerAddress address, SplittableRandom random) {
+        this.network = network;
+        this.address = address;
+        this.random = random;
+        this.process = new SimulatedProcess(network.time());
+        this.clock = new HostClock(network.time().clock());
+    }
+
+    /** Sets the wall clock of this host that far ahead of the time of the network. */
+    public void clockAhead(Duration ahead) {
+        clockAhead = ahead;
+    }
+
+    /** The address at which the node is reached. */
+    public PeerAddress address() {
+        return address;
+    }
+
+    /** Pauses every thread of the node where it is; what arrives for the node waits. */
+    public void pause() {
+        process.pause();
+    }
+
+    /** Lets a paused node continue. */
+    public void resume() {
+        process.resume();
+    }
+
+    /** Ends the node without telling the others. Its object must still be stopped, which is silent then. */
+    public void crash() {
+        process.kill();
+        network.unbind(address);
+    }
+
+    /** Prepares the host for the next start of the node. */
+    public void revive() {
+        process = new SimulatedProcess(network.time());
+    }
+
+    @Override
+    public BoundTransport bind(TransportConfig config) {
+        MemoryTransport transport = new MemoryTransport(network, this, process, config);
+        network.bind(address, transport);
+        return new BoundTransport(transport, transport::open);
+    }
+
+    @Override
+    public ExecutorService executor(String name, int threads, int capacity, @Nullable ThreadFactory factory) {
+        return new MemoryExecutor(process, capacity);
+    }
+
+    /** The same over restarts, whatever the directory. */
+    @Override
+    public MemoryStore store(Path dataDirectory) {
+        return store;
+    }
+
+    @Override
+    public Clock clock() {
+        return clock;
+    }
+
+    @Override
+    public RandomGenerator random() {
+        return random.split();
+    }
+
+    @Override
+    public SecureRandom secureRandom() {
+        return new SeededSecureRandom(random.split());
+    }
+
+    @Override
+    public void await(CompletableFuture<?> future, Duration atMost)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        network.time().advanceUntil(future::isDone, atMost);
+        future.get(0, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public String toString() {
+        return address.toString();
+    }
+
+    /** The clock of the network, plus the difference that is set for this host. */
+    private final class HostClock extends Clock {
+
+        private final Clock right;
+
+        HostClock(Clock right) {
+            this.right = right;
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return right.getZone();
+        }
+
+        @Override
+        public Clock withZone(ZoneId zone) {
+            return new HostClock(right.withZone(zone));
+        }
+
+        @Override
+        public Instant instant() {
+            return right.instant().plus(clockAhead);
+        }
+    }
+}

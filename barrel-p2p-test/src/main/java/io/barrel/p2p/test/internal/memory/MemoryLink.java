@@ -1,0 +1,279 @@
+package io.barrel.p2p.test.internal.memory;
+
+import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.framing.Frame;
+import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.IdleDetector;
+import io.barrel.p2p.internal.io.link.Link;
+import io.barrel.p2p.internal.io.link.LinkEnd;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
+import io.barrel.p2p.path.PeerPath;
+import io.barrel.p2p.transport.LinkStatistics;
+import io.barrel.p2p.wire.Assurance;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.PeerAddress;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A link over a connection in memory, with the frames, goodbye, confirmations and keep-alives of a QUIC link. */
+final class MemoryLink implements Link {
+
+    /** How long a goodbye waits for its acknowledgement, and an acknowledgement for the close it calls for. */
+    private static final long GOODBYE_MILLIS = 500;
+
+    private final MemoryConnection connection;
+    private final AuthenticatedPeer peer;
+    private final Map<Long, Runnable> confirmations = new HashMap<>();
+    private long lastConfirm;
+    private State state = State.UP;
+    private CloseReason closeReason = CloseReason.NONE;
+    private boolean reported;
+    private boolean full;
+    private @Nullable IdleDetector liveness;
+    private Loop.Cancellable nextTick = () -> {};
+
+    /** The state of a link. */
+    private enum State {
+        /** Frames are sent in both directions. */
+        UP,
+        /** Our goodbye is in flight; frames of the peer are still accepted. */
+        LEAVING,
+        /** The peer said goodbye: all its frames have arrived, and we send none. */
+        LEFT
+    }
+
+    MemoryLink(MemoryConnection connection, AuthenticatedPeer peer) {
+        this.connection = connection;
+        this.peer = peer;
+    }
+
+    /** Notifies the listener that the link is up. */
+    void announce(@Nullable MemoryDial dial) {
+        if (dial != null) {
+            dial.succeeded();
+        }
+        connection.transport().listener().linkUp(this, dial == null ? null : dial.request());
+    }
+
+    @Override
+    public long id() {
+        return peer.linkId();
+    }
+
+    @Override
+    public NodeId peer() {
+        return peer.node();
+    }
+
+    @Override
+    public Session session() {
+        return peer.session();
+    }
+
+    @Override
+    public Session localSession() {
+        return peer.localSession();
+    }
+
+    @Override
+    public Assurance assurance() {
+        return peer.assurance();
+    }
+
+    @Override
+    public boolean isOutdated() {
+        return connection.isOutdated();
+    }
+
+    @Override
+    public boolean dialled() {
+        return connection.dialled();
+    }
+
+    @Override
+    public PeerAddress remoteAddress() {
+        return connection.remoteAddress();
+    }
+
+    @Override
+    public LinkStatistics statistics() {
+        return connection.traffic().statistics();
+    }
+
+    @Override
+    public Optional<PeerPath> path() {
+        return connection.hasEnded()
+                ? Optional.empty()
+                : Optional.of(connection.traffic().path(peer.node(), remoteAddress()));
+    }
+
+    @Override
+    public long pendingBytes() {
+        return 0;
+    }
+
+    @Override
+    public long silenceMillis() {
+        return connection.loop().now() - connection.traffic().lastReceivedAt();
+    }
+
+    @Override
+    public void send(Frame frame) {
+        if (state == State.UP && !connection.hasEnded()) {
+            connection.traffic().frameSent();
+            connection.send(new MemoryMessage.Payload(frame.protocol(), frame.assemble()));
+            full |= connection.unacknowledged() >= LANE_HIGH_WATER;
+        }
+    }
+
+    /** There is only one lane here. */
+    @Override
+    public void send(int lane, Frame frame) {
+        send(frame);
+    }
+
+    @Override
+    public long pendingBytes(int lane) {
+        return connection.unacknowledged();
+    }
+
+    /** The other end has acknowledged something. */
+    void onAck() {
+        if (full && connection.unacknowledged() < LANE_HIGH_WATER / 2) {
+            full = false;
+            for (int lane = 0; lane < LANES + STREAM_LANES; lane++) {
+                connection.transport().listener().drained(this, lane);
+            }
+        }
+    }
+
+    @Override
+    public void watch(boolean on) {
+        if (!on || state != State.UP || connection.hasEnded()) {
+            unwatch();
+        } else if (liveness == null) {
+            long idle = connection.transport().config().link().idleTimeout().toMillis();
+            liveness = new IdleDetector(
+                    idle, connection.loop().now(), connection.traffic().packetsReceived());
+            connection.sendKeepAlive();
+            scheduleTick(liveness);
+        }
+    }
+
+    private void unwatch() {
+        liveness = null;
+        nextTick.cancel();
+    }
+
+    private void scheduleTick(IdleDetector watched) {
+        nextTick = connection.loop().schedule(() -> tick(watched), watched.tickMillis());
+    }
+
+    private void tick(IdleDetector watched) {
+        if (watched != liveness || connection.hasEnded()) {
+            return;
+        }
+        if (watched.tick(connection.loop().now(), connection.traffic().packetsReceived())) {
+            connection.lost("no keep-alive was answered for the idle timeout");
+            return;
+        }
+        if (watched.isSilent()) {
+            connection.sendKeepAlive();
+        }
+        scheduleTick(watched);
+    }
+
+    @Override
+    public void close(CloseReason reason) {
+        if (state != State.UP || connection.hasEnded()) {
+            return;
+        }
+        connection.send(new MemoryMessage.Goodbye(reason));
+        state = State.LEAVING;
+        closeReason = reason;
+        closeLater(reason, "the goodbye was not acknowledged");
+    }
+
+    @Override
+    public void confirm(Runnable confirmed) {
+        if (state == State.UP && !connection.hasEnded()) {
+            confirmations.put(++lastConfirm, confirmed);
+            connection.send(new MemoryMessage.Confirm(lastConfirm));
+        }
+    }
+
+    void received(MemoryMessage message) {
+        if (state == State.LEFT) {
+            return;
+        }
+        if (message instanceof MemoryMessage.Payload payload) {
+            connection.traffic().frameReceived();
+            // After a peer has violated the protocol, its messages are ignored.
+            if (closeReason != CloseReason.PROTOCOL_ERROR) {
+                Frame frame = new Frame(payload.protocol(), payload.bytes().asReadOnlyBuffer());
+                connection.transport().listener().frame(this, frame);
+            }
+        } else if (message instanceof MemoryMessage.Goodbye goodbye) {
+            onGoodbye(goodbye.reason());
+        } else if (message instanceof MemoryMessage.GoodbyeAck) {
+            onGoodbyeAck();
+        } else if (message instanceof MemoryMessage.Confirm confirm) {
+            onConfirm(confirm.number());
+        } else if (message instanceof MemoryMessage.Confirmed confirmed) {
+            Runnable task = Objects.requireNonNullElse(confirmations.remove(confirmed.number()), () -> {});
+            task.run();
+        } else if (message instanceof MemoryMessage.Authentication || message instanceof MemoryMessage.ControlStream) {
+            // It was sent before the link was up, and is too late.
+        } else {
+            throw new UnhandledCaseException(message);
+        }
+    }
+
+    private void onGoodbye(CloseReason reason) {
+        if (state == State.LEAVING) {
+            // Both said goodbye at the same time, so each has received the other's last frame.
+            onGoodbyeAck();
+            return;
+        }
+        connection.send(new MemoryMessage.GoodbyeAck());
+        state = State.LEFT;
+        unwatch();
+        connection.loop().execute(() -> report(new LinkEnd(LinkEnd.By.PEER, reason)));
+        closeLater(reason, "the peer said goodbye and did not close");
+    }
+
+    private void onGoodbyeAck() {
+        if (state == State.LEAVING) {
+            connection.close(closeReason, "goodbye");
+        }
+    }
+
+    private void onConfirm(long number) {
+        if (state == State.UP) {
+            connection.send(new MemoryMessage.Confirmed(number));
+        }
+    }
+
+    private void closeLater(CloseReason reason, String detail) {
+        connection.loop().schedule(() -> connection.close(reason, detail), GOODBYE_MILLIS);
+    }
+
+    /** The connection has ended. If this end said goodbye, that is the reason, however the connection ended. */
+    void ended(LinkEnd end) {
+        unwatch();
+        confirmations.clear();
+        report(state == State.LEAVING ? new LinkEnd(LinkEnd.By.US, closeReason) : end);
+    }
+
+    private void report(LinkEnd end) {
+        if (!reported) {
+            reported = true;
+            connection.transport().listener().linkDown(this, end);
+        }
+    }
+}

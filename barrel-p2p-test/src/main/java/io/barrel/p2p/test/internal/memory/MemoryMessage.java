@@ -1,0 +1,38 @@
+package io.barrel.p2p.test.internal.memory;
+
+import io.barrel.p2p.internal.io.link.CloseReason;
+import java.nio.ByteBuffer;
+
+/** The messages of the two ends of a connection, in order and without loss. */
+sealed interface MemoryMessage {
+
+    /** Bytes of the authentication; the buffer belongs to the receiver. */
+    record Authentication(ByteBuffer bytes) implements MemoryMessage {}
+
+    /** The client has finished the authentication: frames may follow. */
+    record ControlStream() implements MemoryMessage {}
+
+    /** A frame; the buffer belongs to the receiver. */
+    record Payload(int protocol, ByteBuffer bytes) implements MemoryMessage {}
+
+    /** The sender sends no more frames; answered by {@link GoodbyeAck}. */
+    record Goodbye(CloseReason reason) implements MemoryMessage {}
+
+    /** The other side has received all frames, and sends no more either. */
+    record GoodbyeAck() implements MemoryMessage {}
+
+    /** Answered by {@link Confirmed} with that number when everything before it was handled. */
+    record Confirm(long number) implements MemoryMessage {}
+
+    /** The answer to {@link Confirm}. */
+    record Confirmed(long number) implements MemoryMessage {}
+
+    /** An estimate of its size in bytes: the payload and its headers. */
+    default int size() {
+        int overhead = 32;
+        if (this instanceof Authentication authentication) {
+            return overhead + authentication.bytes().remaining();
+        }
+        return this instanceof Payload payload ? overhead + payload.bytes().remaining() : overhead;
+    }
+}

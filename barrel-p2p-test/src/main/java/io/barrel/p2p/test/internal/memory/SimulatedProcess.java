@@ -1,0 +1,79 @@
+package io.barrel.p2p.test.internal.memory;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The simulated process of a node, from one start to its end, with its threads. It may be paused or killed. */
+final class SimulatedProcess {
+
+    /** How much may wait to be read in the socket and timers of a paused node. */
+    private static final int MAX_DEFERRED = 65_536;
+
+    private static final Logger log = LoggerFactory.getLogger(SimulatedProcess.class);
+
+    private final VirtualTime time;
+    private final Deque<Runnable> deferred = new ArrayDeque<>();
+    private boolean paused;
+    private volatile boolean dead;
+
+    SimulatedProcess(VirtualTime time) {
+        this.time = time;
+    }
+
+    VirtualTime time() {
+        return time;
+    }
+
+    boolean isDead() {
+        return dead;
+    }
+
+    /** Runs a task after some milliseconds; later if the node is paused then, never if it is dead. */
+    VirtualTime.Task after(long millis, Runnable task) {
+        return time.after(millis, () -> run(task));
+    }
+
+    /** Runs a task, as soon as the node is not paused. */
+    void run(Runnable task) {
+        if (dead) {
+            return;
+        }
+        if (!paused) {
+            task.run();
+        } else if (deferred.size() < MAX_DEFERRED) {
+            deferred.add(task);
+        }
+    }
+
+    void pause() {
+        paused = true;
+    }
+
+    /** Runs what has arrived meanwhile, in order. */
+    void resume() {
+        paused = false;
+        while (!paused && !dead) {
+            Runnable task = deferred.poll();
+            if (task == null) {
+                return;
+            }
+            task.run();
+        }
+    }
+
+    void kill() {
+        dead = true;
+        deferred.clear();
+    }
+
+    /** If a task fails because of a defect, only that task is lost, as on a real loop. */
+    static void runGuarded(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            log.atError().setCause(e).log("A task of an in-memory node failed");
+        }
+    }
+}
