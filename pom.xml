@@ -435,8 +435,10 @@
                                 <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.BarrelP2p,java.time.Duration)</exclude>
                                 <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.leader.LeaderElection,java.util.function.Supplier,io.barrel.p2p.spring.boot.shedlock.LockTime,java.time.Duration)</exclude>
                                 <exclude>io.barrel.p2p.schedule.Occurrence#Occurrence(java.lang.String,java.lang.String,java.time.Instant,int,int,com.google.protobuf.ByteString)</exclude>
-                                <!-- Has types of Protocol Buffers, which are relocated. No documented method returns it; only StoreStatus.opened, which the node calls, takes it. -->
+                                <!-- Internal. No documented method returns it; only the deprecated StoreStatus.opened takes it, inside a list. -->
                                 <exclude>io.barrel.p2p.replica.ReplicaEntry</exclude>
+                                <!-- For the test kit. No release has documented NodeRuntime, which is below internal. -->
+                                <exclude>io.barrel.p2p.BarrelP2p#create(io.barrel.p2p.BarrelP2pConfig,io.barrel.p2p.engine.NodeRuntime)</exclude>
                             </excludes>
                             <overrideCompatibilityChangeParameters>
                                 <!-- An attribute of an annotation, which japicmp takes for abstract even where it has a default. -->

@@ -21,6 +21,7 @@ import java.util.zip.ZipOutputStream;
 import jdk.internal.org.objectweb.asm.ClassReader;
 import jdk.internal.org.objectweb.asm.ClassWriter;
 import jdk.internal.org.objectweb.asm.Opcodes;
+import jdk.internal.org.objectweb.asm.tree.AnnotationNode;
 import jdk.internal.org.objectweb.asm.tree.ClassNode;
 import jdk.internal.org.objectweb.asm.tree.FieldNode;
 import jdk.internal.org.objectweb.asm.tree.InnerClassNode;
@@ -48,8 +49,8 @@ final class Keep {
     /** A type of ours in a descriptor or in a generic signature, where a dot may precede the name of a nested one. */
     private static final Pattern OURS = Pattern.compile("L(io/barrel/[\\w/$]+)");
 
-    /** How the test kit runs whole nodes on a network of its own. Applications have no use for it; it may change. */
-    private static final String PORT = "io/barrel/p2p/engine/NodeRuntime";
+    /** Marks a public member that is not API. */
+    private static final String INTERNAL_API = "Lio/barrel/p2p/internal/base/InternalApi;";
 
     /** Types of a package that are documented; none: all that are public. */
     private final Map<String, Set<String>> documented = new HashMap<>();
@@ -114,10 +115,16 @@ final class Keep {
         files(jar).forEach((name, file) -> {
             if (name.endsWith(".class") && !name.endsWith("-info.class")) {
                 ClassNode type = node(file, ClassReader.SKIP_CODE);
+                type.fields.removeIf(field -> isInternal(field.invisibleAnnotations));
+                type.methods.removeIf(method -> isInternal(method.invisibleAnnotations));
                 classes.put(type.name, type);
             }
         });
         return classes;
+    }
+
+    private static boolean isInternal(List<AnnotationNode> annotations) {
+        return annotations != null && annotations.stream().anyMatch(annotation -> annotation.desc.equals(INTERNAL_API));
     }
 
     private static ClassNode node(byte[] file, int without) {
@@ -171,7 +178,7 @@ final class Keep {
             }
         }
         OURS.matcher(signatures).results().forEach(match -> names.add(match.group(1)));
-        names.remove(PORT);
+        names.removeIf(name -> name.contains("/internal/"));
         return names;
     }
 

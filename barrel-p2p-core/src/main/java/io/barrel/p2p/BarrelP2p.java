@@ -86,9 +86,12 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * As {@link #create(BarrelP2pConfig)}, with the network, threads, time and randomness of {@code runtime}. For test
-     * kits.
+     * As {@link #create(BarrelP2pConfig)}, with the network, threads, time and randomness of {@code runtime}. For the
+     * test kit.
+     *
+     * @hidden
      */
+    @InternalApi
     public static BarrelP2p create(BarrelP2pConfig config, NodeRuntime runtime) {
         try {
             return new BarrelP2p(config, runtime);

@@ -1,14 +1,22 @@
 package io.barrel.p2p;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
+import static com.tngtech.archunit.core.domain.JavaModifier.SYNTHETIC;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.members;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
@@ -18,23 +26,25 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.barrel.p2p.internal.base.InternalApi;
 import java.io.ObjectInput;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
 
-/**
- * The layers of the core (docs/decisions.md): a package uses only packages of lower layers, and there are no cycles.
- */
+/** The layers of ARCHITECTURE.md, and what keeps the API and the state machines clean. */
 @AnalyzeClasses(
         packages = "io.barrel.p2p",
         importOptions = {DoNotIncludeTests.class, ArchitectureTests.DoNotIncludeShaded.class})
 class ArchitectureTests {
 
-    private static final String HOUSE = "io.barrel.p2p";
-    private static final String FACADE = "";
-    private static final String SHADED = HOUSE + ".shaded";
+    private static final String ROOT = "io.barrel.p2p";
+    private static final String INTERNAL = ROOT + ".internal";
+    private static final String SHADED = INTERNAL + ".shaded";
 
-    /** Relocated libraries are not ours to judge. */
+    /** Leaves out relocated libraries. */
     static final class DoNotIncludeShaded implements ImportOption {
 
         @Override
@@ -43,70 +53,111 @@ class ArchitectureTests {
         }
     }
 
-    /**
-     * From the lowest to the highest. A class uses its own package and those on lower floors, and no others. What has to do with networks
-     * is above the machines, so that these cannot use it. The one exception: the engine reads {@link BarrelP2pConfig}.
-     */
-    private static final List<List<String>> FLOORS = List.of(
-            List.of("text", "concurrent"),
-            List.of("error", "wire"),
-            List.of("clock", "event", "path", "memory", "machine"),
-            List.of("disk"),
-            List.of("security"),
-            List.of("membership", "gossip", "relay", "replica", "messaging"),
-            List.of("scope", "capability"),
-            List.of("roster", "revocation", "service", "claim", "stream"),
-            List.of("leader", "shard", "schedule", "map", "cache"),
-            List.of("lock"),
+    /** The packages below {@code internal}, from the lowest layer to the highest. */
+    private static final List<List<String>> LAYERS = List.of(
+            List.of("base", "base.proto"),
+            List.of("base.text", "base.concurrent"),
+            List.of("base.error"),
+            List.of("base.framing"),
+            List.of("base.clock", "base.memory"),
+            List.of("protocol"),
+            List.of("protocol.handshake"),
+            List.of("protocol.hyparview", "protocol.plumtree", "protocol.replica", "protocol.rpc", "protocol.relay"),
+            List.of("protocol.swim", "protocol.stream"),
+            List.of("state.scope"),
+            List.of("state.service", "state.revocation", "state.claim"),
+            List.of("state.task", "state.map", "state.eviction"),
+            List.of("state.job", "state.reminder"),
+            List.of("state.schedule"),
             List.of("node"),
-            List.of("transport", "discovery"),
-            List.of("transport.quic", "address", "loop", "metrics"),
-            List.of("contacts", "access", "delivery", "links", "store", "file"),
-            List.of("backup"),
-            List.of("engine"),
-            List.of(FACADE));
+            List.of("io.disk"),
+            List.of("io.keys", "io.link", "io.discovery", "io.storage"),
+            List.of("io.quic", "io.address"),
+            List.of("client"),
+            List.of("client.gossip", "client.service", "client.stream", "client.leader", "client.shard"),
+            List.of("client.schedule", "client.map", "client.cache"),
+            List.of("client.lock", "client.backup"),
+            List.of("runtime.loop", "runtime.metrics"),
+            List.of("runtime.delivery", "runtime.access", "runtime.link", "runtime.join", "runtime.storage"),
+            List.of("runtime.engine"),
+            List.of("runtime"));
 
     @ArchTest
-    static final ArchRule floorsPointDown = classes()
-            .should(new ArchCondition<>("use their own package and lower floors only") {
+    static final ArchRule layersPointDown = classes()
+            .that()
+            .resideInAPackage(INTERNAL + "..")
+            .should(new ArchCondition<>("use their own package and lower layers only, also through documented types") {
                 @Override
                 public void check(JavaClass user, ConditionEvents events) {
-                    String room = room(user);
-                    for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
-                        JavaClass used = dependency.getTargetClass().getBaseComponentType();
-                        if (used.getPackageName().startsWith(HOUSE)
-                                && !used.getPackageName().startsWith(SHADED)
-                                && !room(used).equals(room)
-                                && !(room.equals("engine") && used.isEquivalentTo(BarrelP2pConfig.class))
-                                && floor(room(used)) >= floor(room)) {
-                            events.add(SimpleConditionEvent.violated(user, dependency.getDescription()));
+                    for (JavaClass used : internalsUsedBy(user, new HashSet<>())) {
+                        if (!used.getPackageName().equals(user.getPackageName()) && layer(used) >= layer(user)) {
+                            events.add(SimpleConditionEvent.violated(user, user.getName() + " uses " + used.getName()));
                         }
                     }
                 }
             })
-            .because("a reader who knows a floor need not know those above it");
+            .because("a reader who knows a layer need not know those above it");
 
-    /** The package that a class counts to: one of {@link #FLOORS}. */
-    private static String room(JavaClass type) {
-        String name = type.getPackageName().equals(HOUSE)
-                ? FACADE
-                : type.getPackageName().substring(HOUSE.length() + 1);
-        return name.equals("wire.proto") ? "wire" : name;
+    /** A documented type has no layer: it stands for the internal classes that it uses. */
+    private static Set<JavaClass> internalsUsedBy(JavaClass user, Set<JavaClass> visited) {
+        Set<JavaClass> internals = new HashSet<>();
+        for (Dependency dependency : user.getDirectDependenciesFromSelf()) {
+            JavaClass used = dependency.getTargetClass().getBaseComponentType();
+            if (!used.getName().startsWith(ROOT) || used.getName().startsWith(SHADED) || !visited.add(used)) {
+                continue;
+            }
+            internals.addAll(isInternal(used) ? Set.of(used) : internalsUsedBy(used, visited));
+        }
+        return internals;
     }
 
-    private static int floor(String room) {
-        for (int floor = 0; floor < FLOORS.size(); floor++) {
-            if (FLOORS.get(floor).contains(room)) {
-                return floor;
+    private static boolean isInternal(JavaClass type) {
+        return type.getName().startsWith(INTERNAL);
+    }
+
+    private static int layer(JavaClass type) {
+        String name = type.getPackageName().substring(INTERNAL.length() + 1);
+        for (int layer = 0; layer < LAYERS.size(); layer++) {
+            if (LAYERS.get(layer).contains(name)) {
+                return layer;
             }
         }
-        throw new AssertionError("The package " + room + " is on no floor: add it to FLOORS");
+        throw new AssertionError("The package " + name + " is in no layer: add it to LAYERS");
     }
 
     @ArchTest
-    static final ArchRule nettyStaysInOneRoom = noClasses()
+    static final ArchRule apiExposesNoInternals = members()
+            .that(describe(
+                    "are API",
+                    (JavaMember member) -> member.getModifiers().contains(PUBLIC)
+                            && !member.getModifiers().contains(SYNTHETIC)
+                            && isApi(member.getOwner())
+                            && !member.isAnnotatedWith(InternalApi.class)))
+            .should(ArchCondition.from(describe(
+                    "take and return documented types only",
+                    (JavaMember member) ->
+                            member.getAllInvolvedRawTypes().stream().noneMatch(ArchitectureTests::isInternal))))
+            .because("what a documented method takes or returns is API too");
+
+    private static boolean isApi(JavaClass type) {
+        return !isInternal(type)
+                && type.getModifiers().contains(PUBLIC)
+                && !type.isAnnotatedWith(Deprecated.class)
+                && type.getEnclosingClass().map(ArchitectureTests::isApi).orElse(true);
+    }
+
+    @ArchTest
+    static final ArchRule loggersKeepTheirNames = noClasses()
             .that()
-            .resideOutsideOfPackage("io.barrel.p2p.transport.quic..")
+            .resideInAPackage(INTERNAL + "..")
+            .should()
+            .callMethod(LoggerFactory.class, "getLogger", Class.class)
+            .because("users set levels by logger name, and an internal class may move");
+
+    @ArchTest
+    static final ArchRule nettyStaysInOnePackage = noClasses()
+            .that()
+            .resideOutsideOfPackage(INTERNAL + ".io.quic..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..")
@@ -129,11 +180,11 @@ class ArchitectureTests {
     @ArchTest
     static final ArchRule generatedClassesStayBehindCodecs = classes()
             .that()
-            .resideInAPackage("io.barrel.p2p.internal.base.proto..")
+            .resideInAPackage(INTERNAL + ".base.proto..")
             .should()
             .onlyBeAccessed()
             .byClassesThat()
-            .haveNameMatching(".*Codec(\\$.*)?|.*wire\\.proto\\..*")
+            .haveNameMatching(".*Codec(\\$.*)?|.*base\\.proto\\..*")
             .because("state machines and users see records only");
 
     @ArchTest
@@ -150,25 +201,22 @@ class ArchitectureTests {
             .areAssignableTo(ObjectInput.class)
             .because("a peer's bytes must not choose classes");
 
-    /** The packages of state machines: from the protocols up to the node that wires them. */
-    private static final String[] MACHINES = FLOORS.subList(floor("membership"), floor("node") + 1).stream()
-            .flatMap(List::stream)
-            .map(room -> HOUSE + "." + room + "..")
-            .toArray(String[]::new);
+    /** What runs under virtual time. Backups do not: they write files. */
+    private static final DescribedPredicate<JavaClass> MACHINES = resideInAnyPackage(
+                    INTERNAL + ".protocol..", INTERNAL + ".state..", INTERNAL + ".node..", INTERNAL + ".client..")
+            .and(resideOutsideOfPackage(INTERNAL + ".client.backup"));
 
     @ArchTest
     static final ArchRule machinesUseNoFiles = noClasses()
-            .that()
-            .resideInAnyPackage(MACHINES)
+            .that(MACHINES)
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.barrel.p2p.disk..", "java.nio.file..")
+            .resideInAnyPackage(INTERNAL + ".io.disk..", "java.nio.file..")
             .because("they block on nothing, and the simulator runs thousands of them");
 
     @ArchTest
     static final ArchRule protocolsReadNoClock = noClasses()
-            .that()
-            .resideInAnyPackage(MACHINES)
+            .that(MACHINES)
             .should()
             .callMethod(System.class, "currentTimeMillis")
             .orShould()

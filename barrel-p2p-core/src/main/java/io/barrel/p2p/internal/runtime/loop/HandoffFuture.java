@@ -17,7 +17,7 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
 
     @SuppressWarnings("rawtypes") // an updater knows no parameters
     private static final AtomicReferenceFieldUpdater<HandoffFuture, @Nullable Object> WAITER =
-            AtomicReferenceFieldUpdater.newUpdater(HandoffFuture.class, Object.class, "waiting");
+            AtomicReferenceFieldUpdater.newUpdater(HandoffFuture.class, Object.class, "waiter");
 
     private final int internalStages;
 

@@ -28,6 +28,9 @@ import org.springframework.asm.Opcodes;
  */
 class ReleasedApiTests {
 
+    /** In the API of e3651f1 only as the element of a list that the deprecated {@code StoreStatus.opened} takes. */
+    private static final String NOT_DOCUMENTED = "io/barrel/p2p/replica/ReplicaEntry.class";
+
     @ParameterizedTest
     @ValueSource(strings = {"99ba390", "e3651f1"})
     void constantsAndAnnotationsAreAsTheyWere(String release) throws IOException {
@@ -49,6 +52,9 @@ class ReleasedApiTests {
         try (JarFile jar = new JarFile(file.toFile())) {
             for (Enumeration<JarEntry> entries = jar.entries(); entries.hasMoreElements(); ) {
                 JarEntry entry = entries.nextElement();
+                if (entry.getName().equals(NOT_DOCUMENTED)) {
+                    continue;
+                }
                 try (InputStream old = jar.getInputStream(entry);
                         InputStream present = ReleasedApiTests.class.getResourceAsStream("/" + entry.getName())) {
                     new ClassReader(old).accept(released, 0);

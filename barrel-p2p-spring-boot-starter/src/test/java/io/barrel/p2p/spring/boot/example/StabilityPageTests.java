@@ -17,17 +17,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every package with a public type has a tier in docs/reference/stability.md, and the types that the page names exist. */
+/** The public types outside {@code internal} are exactly those of docs/reference/stability.md. */
 class StabilityPageTests {
 
     private static final Pattern PUBLIC = Pattern.compile(
             "(?m)^public (?:final |sealed |abstract |non-sealed )*(?:class|interface|record|enum|@interface) (\\w+)");
 
-    private static final Set<String> TIERS = Set.of("stable", "preview", "experimental", "internal");
+    private static final Set<String> TIERS = Set.of("stable", "preview", "experimental");
 
     @ParameterizedTest
     @CsvSource({"Packages of the core, barrel-p2p-core", "Packages of the test kit, barrel-p2p-test"})
-    void packagesHaveATier(String heading, String module) throws IOException {
+    void publicTypesAreDocumented(String heading, String module) throws IOException {
         Map<String, Set<String>> types =
                 publicTypes(Page.PROJECT.resolve(module).resolve("src/main/java"));
         List<String> listed = new ArrayList<>();
@@ -35,7 +35,10 @@ class StabilityPageTests {
             String name = Page.code(row.get(0)).get(0);
             listed.add(name);
             assertThat(TIERS).contains(row.get(1));
-            assertThat(types.getOrDefault(name, Set.of())).as(name).containsAll(Page.code(row.get(2)));
+            List<String> named = Page.code(row.get(2));
+            if (!named.isEmpty()) {
+                assertThat(types.get(name)).as(name).containsExactlyInAnyOrderElementsOf(named);
+            }
         }
 
         assertThat(listed).containsExactlyInAnyOrderElementsOf(types.keySet());
@@ -54,6 +57,7 @@ class StabilityPageTests {
                 }
             }
         }
+        types.keySet().removeIf(name -> name.contains(".internal"));
         return types;
     }
 }
