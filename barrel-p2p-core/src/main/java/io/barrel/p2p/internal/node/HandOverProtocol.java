@@ -77,7 +77,7 @@ final class HandOverProtocol {
     private long lastResponseAt;
     private long responseTimeout;
 
-    /** When the search for a contact ends; 0 if none is under way. */
+    /** When the search for a contact ends; 0 if none is in progress. */
     private long searchUntil;
 
     private int searches;

@@ -22,7 +22,7 @@ final class MembershipLifecycle {
     private boolean joined;
     private List<NodeId> formerNeighbours = List.of();
 
-    /** Creates it for a node that does not take part yet. */
+    /** Creates it for a node that has not started yet. */
     MembershipLifecycle(
             MachineContext context,
             NodeOverlay overlay,
@@ -40,7 +40,7 @@ final class MembershipLifecycle {
         this.handOver = handOver;
     }
 
-    /** Looks for a contact if the node takes part and has no neighbour. */
+    /** Searches for a contact if the node has started and has no neighbour. */
     void seekContact() {
         if (joined && overlay.membership().activeCount() == 0) {
             overlay.handle(new MembershipInput.Start());
@@ -68,7 +68,7 @@ final class MembershipLifecycle {
         overlay.handle(input);
     }
 
-    /** The order of leaving. News must be broadcast while the node is in the overlay: former neighbours do not pass it on. */
+    /** The order of leaving. Updates must be broadcast while the node is in the overlay: former neighbours do not relay them. */
     private List<Runnable> leaveSteps() {
         return List.of(
                 this::stopParts,
@@ -78,7 +78,7 @@ final class MembershipLifecycle {
                 this::beginFarewell);
     }
 
-    /** Remembers the members for the hand-over, and has the parts write their last entries. */
+    /** Remembers the members for the hand-over, and has the replicated states write their last entries. */
     private void stopParts() {
         joined = false;
         handOver.collectCandidates(overlay.neighbours(), roster.roster().view());
@@ -88,7 +88,7 @@ final class MembershipLifecycle {
     }
 
     private void awaitLastBroadcasts() {
-        // The parts have enqueued their broadcasts by now, so these run before the next step.
+        // The replicated states have enqueued their broadcasts by now, so these run before the next step.
     }
 
     private void announceLeave() {

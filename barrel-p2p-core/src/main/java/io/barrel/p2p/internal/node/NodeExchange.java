@@ -115,7 +115,7 @@ final class NodeExchange {
         }
     }
 
-    /** Limits how many messages without a reply may be on their way to a node over others. */
+    /** Limits how many messages without a reply may be in flight to a node over relays. */
     private boolean admit(OutboundCall call) {
         if (call.wantsReply() || call.messageCount() > 1 || !relays.isRelayed(call.to()) || casts.tryAcquire(call)) {
             return true;

@@ -34,11 +34,11 @@ public sealed interface NodeInput extends ProtocolInput {
     record Linked(Peer peer, long incarnation, @Nullable Route over) implements NodeInput {}
 
     /**
-     * The link to a peer was replaced by another: what was on its way on data lanes may be lost.
+     * The link to a peer was replaced by another: what was in flight on data lanes may be lost.
      *
      * @param incarnation of the peer, which may have a new one by now
      * @param over the route over other nodes; null if the link is direct
-     * @param lost whether it had ended before, so that anything on its way may be lost
+     * @param lost whether it had ended before, so that anything in flight may be lost
      */
     record Relinked(NodeId peer, long incarnation, @Nullable Route over, boolean lost) implements NodeInput {}
 
@@ -53,7 +53,7 @@ public sealed interface NodeInput extends ProtocolInput {
      * A peer could not be linked.
      *
      * @param refused whether one of the two nodes refused the other
-     * @param detail the reason, as text for people
+     * @param detail the reason, as human-readable text
      */
     record ConnectFailed(NodeId peer, boolean refused, String detail) implements NodeInput {}
 
@@ -86,8 +86,8 @@ public sealed interface NodeInput extends ProtocolInput {
     }
 
     /**
-     * This node gives commands to its replicated parts. Each leads to one {@link PartOutput.Answered}, before the call
-     * returns. What a part writes for several is broadcast together.
+     * Commands for the replicated states of this node. Each leads to one {@link PartOutput.Answered}, before the call
+     * returns. What a state writes for several is broadcast together.
      */
     record Execute(List<StateCommand> commands) implements NodeInput {
 

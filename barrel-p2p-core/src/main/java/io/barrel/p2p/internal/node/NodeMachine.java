@@ -123,7 +123,7 @@ public final class NodeMachine {
         return states.state(name, type);
     }
 
-    /** Whether a link to a node is in use: messages are under way with it, or went over it recently. */
+    /** Whether a link to a node is in use: messages are in flight with it, or went over it recently. */
     public boolean isInUse(NodeId peer, long when) {
         return exchange.isInUse(peer, when);
     }

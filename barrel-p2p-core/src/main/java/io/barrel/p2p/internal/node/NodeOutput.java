@@ -18,14 +18,14 @@ public sealed interface NodeOutput extends ProtocolOutput {
     /** A node violates the protocol: its link must end. */
     record Violated(NodeId peer, String detail) implements NodeOutput {}
 
-    /** Something was dropped because too much of it is under way: must be counted. */
+    /** Something was dropped because too much of it is in flight: must be counted. */
     record Dropped(What what) implements NodeOutput {
 
         /** What was dropped. */
         public enum What {
             /** The request of another node for a route. */
             ROUTE_REQUEST,
-            /** A packet on its way over this node. */
+            /** A packet relayed by this node. */
             PACKET,
             /** A message without a reply, to a node that is linked over others. */
             CAST
@@ -34,16 +34,16 @@ public sealed interface NodeOutput extends ProtocolOutput {
 
     /**
      * This node has left, and enough members know it or it has waited long enough: its process may end. Repeated if it
-     * is told to leave again.
+     * is requested to leave again.
      */
     record Parted() implements NodeOutput {}
 
     /**
-     * Write an entry of a replicated part to disk, or delete it there.
+     * Write an entry of a replicated state to disk, or delete it there.
      *
      * @param entry the entry now; null if it is to be deleted
      * @param isNew whether the disk has no entry with that key
-     * @param deferrable whether it only tidies up, so that later changes may be written first, and it may be lost
+     * @param deferrable whether it is only cleanup, so that later changes may be written first, and it may be lost
      */
     record Keep(String part, ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
             implements NodeOutput {
@@ -62,7 +62,7 @@ public sealed interface NodeOutput extends ProtocolOutput {
     /** Link to any contact but these, without joining through it. Answered by {@link NodeInput.ContactFound}. */
     record FindContact(List<Peer> except) implements NodeOutput {}
 
-    /** A durable part asks something of the disk, or has something to report. */
+    /** A durable state requests a disk operation, or has something to report. */
     record OfSync(String part, SyncOutput output) implements NodeOutput {}
 
     /**
@@ -80,7 +80,7 @@ public sealed interface NodeOutput extends ProtocolOutput {
             TAKEN,
             /** There was no other member, or all of them stop as well. */
             NOBODY_STAYS,
-            /** A member has no room for them, or its disk fails, and no other took them. */
+            /** A member has no capacity for them, or its disk fails, and no other took them. */
             REFUSED,
             /** There are other members, but none that could take them was reached. */
             UNREACHABLE,
@@ -89,14 +89,14 @@ public sealed interface NodeOutput extends ProtocolOutput {
         }
     }
 
-    /** Publish an event. The state it tells of has changed already. */
+    /** Publish an event. The state it describes has changed already. */
     record Emit(NodeEvent event) implements NodeOutput {}
 
     /**
      * The clock was ahead and is right now. The machines have written again what this node published since then; what
      * it keeps or publishes elsewhere must be written again, too.
      *
-     * @param incarnation the new one, which may be lower than the former; it must be written to disk and told to peers
+     * @param incarnation the new one, which may be lower than the former; it must be written to disk and sent to peers
      *     over new links
      * @param aheadMillis by how much the clock was ahead
      */
@@ -106,7 +106,7 @@ public sealed interface NodeOutput extends ProtocolOutput {
     record OfClocks(ClockSkewReport news) implements NodeOutput {}
 
     /**
-     * A node is revoked from now on, and the book of revocations contains it: write the book to disk, and end every
+     * A node is revoked from now on, and the revocation registry contains it: write that to disk, and end every
      * link to a barred node.
      *
      * @param node the revoked node; if it is this one, it keeps running

@@ -25,7 +25,7 @@ final class OriginValidator {
     private OptionalLong joinedAt = OptionalLong.empty();
 
     /**
-     * Creates it for a node that does not take part yet.
+     * Creates it for a node that has not started yet.
      *
      * @param cacheAge how long peers keep broadcasts to pass them on
      */

@@ -185,7 +185,7 @@ final class ReplicatedStates {
         refusesWrites = true;
     }
 
-    /** The effects of a part: its messages and timers carry its name. */
+    /** The effects of a replicated state: its messages and timers carry its name. */
     private Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> outputsOf(String name) {
         return context.effects.nested(
                 (to, sent) -> new ReplicaFrame(name, sent.message(), 0, sent.state()),

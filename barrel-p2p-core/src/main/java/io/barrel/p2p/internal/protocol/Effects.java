@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * All that a state machine can do to the world. The driver of a node implements it with sockets and a clock, the
+ * All side effects of a state machine. The driver of a node implements it with sockets and a clock, the
  * simulator with virtual time. A machine calls it while it handles an input, so no method may block or call the machine.
  *
  * @param <M> the messages of the machine

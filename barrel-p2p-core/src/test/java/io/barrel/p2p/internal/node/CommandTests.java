@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the application says to a replicated part is answered. */
+/** Every command from the application to a replicated state gets a result. */
 class CommandTests {
 
     private static final ByteString KEY = ByteString.copyFromUtf8("k");

@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A node leaves: whom it asks, whom it tells when its neighbours leave too, and when its process may end. */
+/** A node leaves: whom it asks, whom it notifies when its neighbours leave too, and when its process may end. */
 class LeaveProtocolTests {
 
     private static final long WALL = 1_767_225_600_000L;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** All parts of a node hear that its disk has lost their entries, also those that keep none there. */
+/** All replicated states are notified that the disk has lost their entries, also those that keep none there. */
 class LostDiskTests {
 
     @Test

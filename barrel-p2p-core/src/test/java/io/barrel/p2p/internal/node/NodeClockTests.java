@@ -20,7 +20,7 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A node whose clock was an hour ahead when its life began. */
+/** A node whose clock was an hour ahead when its incarnation began. */
 class NodeClockTests {
 
     private static final long NOW = 1_700_000_000_000L;

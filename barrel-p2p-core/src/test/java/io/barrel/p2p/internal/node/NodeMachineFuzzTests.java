@@ -81,7 +81,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         return linked.contains(node);
     }
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void nodeOutlivesItsPeers(FuzzedDataProvider data) {
         new NodeMachineFuzzTests().play(new FuzzedRandom(data));

@@ -30,10 +30,10 @@ final class TestNodes {
 
     static final Peer SELF = new Peer(NodeId.of("self@h"), new PeerAddress("h", 9_100));
 
-    /** Links to nobody. */
+    /** No links. */
     private static final TestLinks ALONE = node -> false;
 
-    /** Links that are heard, direct and never busy. */
+    /** Links that are responsive, direct and never busy. */
     @FunctionalInterface
     interface TestLinks extends NodeLinks {
 

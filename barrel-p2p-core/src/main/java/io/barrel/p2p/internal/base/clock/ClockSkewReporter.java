@@ -64,7 +64,7 @@ final class ClockSkewReporter {
     }
 
     /**
-     * All clocks that were read lately agree. If none of them was reported as wrong, there is nothing to report, and
+     * All clocks that were read recently agree. If none of them was reported as wrong, there is nothing to report, and
      * after a while nothing to wait for.
      */
     private ClockSkewReport end(ClockComparison comparison, long now) {

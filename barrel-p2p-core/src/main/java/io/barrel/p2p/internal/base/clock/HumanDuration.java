@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.base.clock;
 
-/** Durations for people, in words and rounded: {@code 45 seconds}, {@code 1 hour}, {@code 2 days 5 hours}. */
+/** Human-readable durations, in words and rounded: {@code 45 seconds}, {@code 1 hour}, {@code 2 days 5 hours}. */
 public final class HumanDuration {
 
     private static final String[] UNITS = {"year", "day", "hour", "minute", "second"};

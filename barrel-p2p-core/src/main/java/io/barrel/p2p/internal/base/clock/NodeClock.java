@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 /**
  * The time of day that a node uses, normally that of its wall clock. If the wall clock is set back by more than others
  * tolerate, and the clocks of other nodes contradict it, the node keeps to its former time until they agree with the
- * wall clock or no other clock has been read lately. So a clock that is set wrong under a running node is harmless,
+ * wall clock or no other clock has been read recently. So a clock that is set wrong under a running node is harmless,
  * and a clock that is set right is noticed once most nodes have the right time.
  *
  * <p>Not thread-safe.

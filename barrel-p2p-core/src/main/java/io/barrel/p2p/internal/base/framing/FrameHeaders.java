@@ -18,7 +18,7 @@ public final class FrameHeaders {
      * @param what whose header it is, such as "a gossip header"
      * @param max the largest, in bytes
      * @return its bytes, shared with the frame
-     * @throws MalformedInputException if it is larger or cut off
+     * @throws MalformedInputException if it is larger or truncated
      */
     public static ByteBuffer read(ByteBuffer frame, String what, int max) {
         if (frame.remaining() < PREFIX) {

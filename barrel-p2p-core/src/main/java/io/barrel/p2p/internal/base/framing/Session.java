@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a node sends a peer about itself once both are authenticated.
  *
- * @param protocolMin lowest protocol version it speaks, at least 1
- * @param protocolMax highest protocol version it speaks
+ * @param protocolMin lowest protocol version it supports, at least 1
+ * @param protocolMax highest protocol version it supports
  * @param capabilities optional abilities by name, at most {@link Limits#MAX_CAPABILITIES}
  * @param address where it can be reached
  * @param incarnation grows with every start of the node
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param ringSize partitions of the shard ring
  * @param clusterName the cluster it belongs to, at most {@link Limits#MAX_CLUSTER_NAME} characters
  * @param metadata free pairs, at most {@link Limits#MAX_METADATA} bytes in all
- * @param seen where it sees the peer it talks to; null if it cannot know, or does not send it, as earlier versions
+ * @param seen the observed address of its peer; null if it cannot know, or does not send it, as earlier versions
  * @param dialBack whether it asks the peer that it dialled to dial it at {@code address}
  */
 public record Session(

@@ -9,7 +9,7 @@ import io.barrel.p2p.wire.NodeId;
         "ArrayRecordComponent") // fixed-length byte strings that are made for one use and never compared as records
 sealed interface AuthMessage {
 
-    /** The version of the handshake that this implementation speaks. */
+    /** The version of the handshake that this implementation supports. */
     int VERSION = 2;
 
     /** Length of nonces and macs in bytes. */

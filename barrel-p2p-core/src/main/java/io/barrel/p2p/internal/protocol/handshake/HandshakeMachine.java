@@ -36,7 +36,7 @@ final class HandshakeMachine implements Handshake {
      *   - CHALLENGE goes out with HELLO if it is already certain that this end will not waive: authentication is on, and
      *     it lists nobody, or it dialled a name it does not list. Otherwise it waits for the peer's HELLO;
      *   - a waiving end sends OK, COOKIE when the peer's HELLO arrives, with one exception: a server with
-     *     auth.enabled=false waits for the client's OK, so that a client with authentication on is told
+     *     auth.enabled=false waits for the client's OK, so that a client with authentication on is notified
      *     auth_mode_mismatch instead of finding an unexpected OK.
      *
      * HELLO waits for nothing, a client's second message for HELLO at most, a server's for the client's HELLO or OK at

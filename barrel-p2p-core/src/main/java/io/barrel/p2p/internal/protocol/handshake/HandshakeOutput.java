@@ -43,7 +43,7 @@ public sealed interface HandshakeOutput {
      *
      * @param reason the word for logs, metrics and the event
      * @param node the name the peer claimed; null if it did not get that far
-     * @param byPeer whether the peer refused this node and said so
+     * @param byPeer whether the peer refused this node and reported it
      * @param detail one sentence for the log, without secrets and with nothing unprintable
      */
     record Failed(AuthFailure reason, @Nullable NodeId node, boolean byPeer, String detail)

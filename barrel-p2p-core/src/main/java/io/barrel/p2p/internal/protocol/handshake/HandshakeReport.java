@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * How one handshake ended.
  *
  * @param incoming whether the peer dialled
- * @param node the name the peer claimed or proved; null if it never said one
+ * @param node the name the peer claimed or proved; null if it never sent one
  * @param address the peer's address
  * @param failure why it failed; null if it succeeded
  * @param byPeer whether the peer refused this node

@@ -32,7 +32,7 @@ record LocalAuthContext(
     }
 
     /**
-     * Whether it is certain, before the peer said who it is, that this node will not waive.
+     * Whether it is certain, before the peer has identified itself, that this node will not waive.
      *
      * @param expected who was dialled by name, null if unknown
      */

@@ -218,7 +218,7 @@ record PeerChecks(LocalAuthContext local) {
         }
     }
 
-    /** The peer speaks another version of the handshake. */
+    /** The peer uses another version of the handshake. */
     HandshakeException foreignVersion(int version) {
         return new HandshakeException(
                 AuthFailure.UNSUPPORTED_VERSION,

@@ -32,7 +32,7 @@ public record SuccessionLink(
         return NodeIdentity.verify(oldKey, message, oldSignature) && NodeIdentity.verify(newKey, message, newSignature);
     }
 
-    /** Whether the new key signed, which is enough to believe its issue time. */
+    /** Whether the new key signed, which is enough to trust its issue time. */
     boolean isSignedByNewKey(NodeId node) {
         return NodeIdentity.verify(newKey, message(node, oldKey, newKey, issuedAtMillis), newSignature);
     }

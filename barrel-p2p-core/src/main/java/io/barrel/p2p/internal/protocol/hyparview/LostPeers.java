@@ -38,7 +38,7 @@ final class LostPeers {
         }
     }
 
-    /** The peer is alive, or said that it leaves. */
+    /** The peer is alive, or announced that it leaves. */
     void remove(NodeId node) {
         lost.remove(node);
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * The messages of HyParView as bytes ({@code membership.proto}). Stateless; any thread. What {@link #decode} returns
- * keeps every bound below; the machine decides whether it makes sense.
+ * keeps every bound below; the machine decides whether it is valid.
  */
 public final class MembershipCodec {
 

@@ -6,11 +6,11 @@ import io.barrel.p2p.internal.protocol.ProtocolOutput;
 /** An action that the membership machine asks for. */
 public sealed interface MembershipOutput extends ProtocolOutput {
 
-    /** Look for a contact; ends in {@link MembershipInput.ContactReached} or {@link MembershipInput.NoContact}. */
+    /** Search for a contact; ends in {@link MembershipInput.ContactReached} or {@link MembershipInput.NoContact}. */
     record SeekContact() implements MembershipOutput {}
 
     /**
-     * Look for a contact that the machine does not {@link HyParView#knows know}; ends in
+     * Search for a contact that the machine does not {@link HyParView#knows know}; ends in
      * {@link MembershipInput.ContactReached}, or without an input if there is none.
      */
     record SeekStranger() implements MembershipOutput {}

@@ -9,7 +9,7 @@ public sealed interface MembershipTimer extends ProtocolTimer {
     /** Time for a shuffle. */
     record Shuffle() implements MembershipTimer {}
 
-    /** Time to fill the active view, remove what is out of date, and look for a contact if there is no active peer. */
+    /** Time to fill the active view, remove what is out of date, and seek a contact if there is no active peer. */
     record Maintain() implements MembershipTimer {}
 
     /** Time to exchange an active peer for a passive one. */

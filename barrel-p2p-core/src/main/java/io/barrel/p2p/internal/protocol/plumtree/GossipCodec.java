@@ -23,7 +23,7 @@ import java.util.Optional;
 /**
  * The messages of Plumtree as bytes: {@code edge:8}, {@code headerLength:2}, the header ({@code gossip.proto}), then the
  * payload of a broadcast, which is copied once. Stateless; any thread. What {@link #decode} returns keeps every bound
- * below; the machine decides whether it makes sense.
+ * below; the machine decides whether it is valid.
  */
 public final class GossipCodec {
 

@@ -45,7 +45,7 @@ public sealed interface GossipInput {
     /** A peer left the active view. */
     record NeighborDown(NodeId peer) implements GossipInput {}
 
-    /** The link to a neighbour was lost and dialled again: messages on their way may be lost. */
+    /** The link to a neighbour was lost and dialled again: messages in flight may be lost. */
     record LinkReplaced(NodeId peer) implements GossipInput {}
 
     /** A timer fired. */

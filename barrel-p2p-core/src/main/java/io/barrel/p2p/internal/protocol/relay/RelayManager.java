@@ -125,7 +125,7 @@ public final class RelayManager {
      * A node could not be linked.
      *
      * @param refused whether one of the two nodes refused the other
-     * @param detail the reason, as text for people
+     * @param detail the reason, as human-readable text
      */
     public void onConnectFailed(NodeId node, boolean refused, String detail, long when) {
         now = when;
@@ -155,7 +155,7 @@ public final class RelayManager {
         effects.emit(new RelayOutput.Unreachable(node, detail));
     }
 
-    /** A node is not linked any more. Links that went over it look for another route. */
+    /** A node is not linked any more. Links that went over it search for another route. */
     public void onUnlinked(NodeId node, long when) {
         now = when;
         relayed.remove(node);

@@ -86,7 +86,7 @@ final class Router {
         return cache.get(target, at);
     }
 
-    /** Requests of others that are being handled, and routes that this node looks for. */
+    /** Requests of others that are being handled, and routes that this node searches for. */
     int inFlight() {
         return inFlight + searches.size();
     }

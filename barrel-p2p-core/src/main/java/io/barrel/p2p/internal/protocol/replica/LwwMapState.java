@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /** A plain last-writer-wins map as a replicated state. */
 public final class LwwMapState extends LwwState {
 
-    /** The beginning of the name of a map's part. */
+    /** The name prefix of a map's replicated state. */
     public static final String PREFIX = "barrel_p2p:map:";
 
     /** Creates an empty map with that name. The other parameters are those of {@link LwwMap}. */

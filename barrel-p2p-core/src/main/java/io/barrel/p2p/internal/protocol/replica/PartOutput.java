@@ -21,16 +21,16 @@ public sealed interface PartOutput extends ProtocolOutput
     /** The result of a command. */
     record Answered(StateCommand command, CommandResult answer) implements PartOutput {}
 
-    /** Publish an event to the application. The state it tells of has changed already. */
+    /** Publish an event to the application. The state it describes has changed already. */
     record Emit(NodeEvent event) implements PartOutput {}
 
-    /** Tell the other parts of this node, and the clients. They get the notice after this call. */
+    /** Notify the other replicated states of this node, and the clients. They get the notice after this call. */
     record Notify(StateNotice notice) implements PartOutput {}
 
-    /** Give a command to another part of this node. Its answer is ignored. */
+    /** Give a command to another replicated state of this node. Its result is ignored. */
     record Order(StateCommand command) implements PartOutput {}
 
-    /** Give this part {@link StateInput.WakeUp} after a delay. There is one such timer: this replaces it. */
+    /** Give this state {@link StateInput.WakeUp} after a delay. There is one such timer: this replaces it. */
     record Wake(long delayMillis) implements PartOutput {}
 
     /**

@@ -26,7 +26,7 @@ public sealed interface ReplicaOutput extends ProtocolOutput
      *
      * @param entry the entry now; null if it is to be deleted
      * @param isNew whether the disk has no entry with that key
-     * @param deferrable whether it only tidies up, so that later changes may be written first, and it may be lost
+     * @param deferrable whether it is only cleanup, so that later changes may be written first, and it may be lost
      */
     record Keep(ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
             implements ReplicaOutput, PartOutput {

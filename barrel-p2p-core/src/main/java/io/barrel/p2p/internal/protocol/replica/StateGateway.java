@@ -39,7 +39,7 @@ public interface StateGateway {
     /**
      * A state. Callers may only use what any thread may read.
      *
-     * @throws IllegalArgumentException if there is no part with that name
+     * @throws IllegalArgumentException if there is no replicated state with that name
      */
     <P extends ReplicatedState> P state(String name, Class<P> type);
 }

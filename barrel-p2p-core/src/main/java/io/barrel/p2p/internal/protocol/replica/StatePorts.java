@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param self the name of the node
  * @param incarnation its incarnation at the start
- * @param clock stamps what this node writes
+ * @param clock timestamps what this node writes
  * @param wallMillis milliseconds since 1970; may step
  * @param clockIsWrong whether the clock is so far ahead of those of other nodes that they refuse what this one writes
  * @param roster what the roster knows about a member; null if it does not know it

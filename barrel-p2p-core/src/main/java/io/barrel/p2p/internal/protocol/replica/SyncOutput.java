@@ -18,6 +18,6 @@ public sealed interface SyncOutput extends ReplicaOutput, PartOutput {
     /** The result of {@link SyncInput.HandOver}. */
     record HandedOver(NodeId peer, ReplicaMessage.Receipt receipt) implements SyncOutput {}
 
-    /** Tell the client of the replica. */
+    /** Notify the client of the replica. */
     record Report(SyncNotice notice) implements SyncOutput {}
 }

@@ -351,7 +351,7 @@ final class Synchronizer implements SyncListener {
         return neighbours.stateOf(peer);
     }
 
-    /** Copies with different horizons have different archives, which routine comparisons would find again and again. */
+    /** Copies with different horizons have different archives, which routine syncs would find again and again. */
     @Override
     public boolean needsArchive(ReplicaSummary peer) {
         return !full && !peer.full() && (!isSynchronized() || peer.horizon() == history.horizon());

@@ -19,7 +19,7 @@ public sealed interface ExchangeInput extends ProtocolInput {
     record Linked(NodeId peer, long incarnation) implements ExchangeInput {}
 
     /**
-     * The link to a node was replaced by another to the same process: frames on their way may be lost.
+     * The link to a node was replaced by another to the same process: frames in flight may be lost.
      *
      * @param incarnation of the node, which may have a new one by now
      */
@@ -32,7 +32,7 @@ public sealed interface ExchangeInput extends ProtocolInput {
      * A node cannot be linked.
      *
      * @param failure the failure that callers get
-     * @param detail the reason, as text for people
+     * @param detail the reason, as human-readable text
      */
     record ConnectFailed(NodeId peer, MessagingFailure failure, String detail) implements ExchangeInput {}
 

@@ -34,7 +34,7 @@ public sealed interface ExchangeOutput extends ProtocolOutput {
     /**
      * A message or request has failed.
      *
-     * @param detail the reason, as text for people; without the name of the node and the address
+     * @param detail the reason, as human-readable text; without the name of the node and the address
      * @param error what the handler there failed with; empty if it did not fail, or if the node does not say
      * @param payload further details from the handler
      */

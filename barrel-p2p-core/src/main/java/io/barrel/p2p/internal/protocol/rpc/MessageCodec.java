@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Frames of messages as bytes: {@code headerLength:2}, the header ({@code messaging.proto}), then the payload, which is
  * copied once. Stateless; any thread. What {@link #decode} returns keeps every bound; the
- * machine decides whether it makes sense.
+ * machine decides whether it is valid.
  */
 public final class MessageCodec {
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param consumed all of them up to this number are finished
  * @param timeout how long the caller waits for a reply, in milliseconds
  * @param failure why there is no reply
- * @param detail the reason, as text for people
+ * @param detail the reason, as human-readable text
  * @param context what the handler gets in addition to the payload, such as the trace
  * @param payload of a message, a request or a reply; a {@link Batch} in {@code CASTS}
  * @param error what a handler failed with; empty if none failed, or if it is not known

@@ -72,7 +72,7 @@ public final class StreamFrameCodec {
      * Decodes a frame, whose content is a part of the given buffer.
      *
      * @return empty for a kind that this version does not know
-     * @throws MalformedInputException if it is cut off, or a number is out of range
+     * @throws MalformedInputException if it is truncated, or a number is out of range
      */
     public static Optional<StreamFrame> decode(ByteBuffer frame) {
         ByteBuffer in = frame.slice();

@@ -30,7 +30,7 @@ public final class StreamOpenCodec {
                 .flip();
     }
 
-    /** Fails with {@link MalformedInputException} if it is cut off, a number is out of range, or its tag is not UTF-8. */
+    /** Fails with {@link MalformedInputException} if it is truncated, a number is out of range, or its tag is not UTF-8. */
     public static StreamOpenRequest decode(ByteBuffer message) {
         ByteBuffer in = message.slice();
         require(in, HEADER);
@@ -59,7 +59,7 @@ public final class StreamOpenCodec {
                 .flip();
     }
 
-    /** Fails with {@link MalformedInputException} if it is cut off. */
+    /** Fails with {@link MalformedInputException} if it is truncated. */
     public static StreamOpenReply decodeReply(ByteBuffer message) {
         ByteBuffer in = message.slice();
         require(in, 1 + Integer.BYTES);

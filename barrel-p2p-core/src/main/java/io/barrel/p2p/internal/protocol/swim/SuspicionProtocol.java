@@ -101,7 +101,7 @@ final class SuspicionProtocol {
     void expire(NodeId node, long now) {
         MemberEntry override = members.overrideOf(node);
         // If this node has a neighbour, it does not decide alone about a member that it presumed dead: a probe is
-        // under way.
+        // in progress.
         if (!suspicions.expire(node, now)
                 && isolated.getAsBoolean()
                 && override != null

@@ -24,7 +24,7 @@ final class SuspicionTable {
     /** Bounded by the number of members. None is removed early, because it would then never be decided. */
     private final Map<NodeId, OpenSuspicion> open = new LinkedHashMap<>();
 
-    /** Called when a suspect is decided to be dead; {@code tell} says whether this node must broadcast it. */
+    /** Called when a suspect is decided to be dead; {@code broadcast} says whether this node must broadcast it. */
     interface DeathListener {
         void onDead(MemberEntry suspect, boolean broadcast, long now);
     }

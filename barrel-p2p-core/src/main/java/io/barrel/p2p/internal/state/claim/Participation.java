@@ -94,7 +94,7 @@ final class Participation {
     }
 
     /**
-     * The clock was ahead and has been corrected. The terms of this node are in the future, so it gives up its seats.
+     * The clock was ahead and has been corrected. The terms of this node are in the future, so it releases its seats.
      */
     void onClockSetBack() {
         loseAll(LossReason.PAUSED);
@@ -165,7 +165,7 @@ final class Participation {
         }
     }
 
-    /** Gives up all seats without naming a successor, because the application may still be working. */
+    /** Releases all seats without naming a successor, because the application may still be working. */
     void loseAll(LossReason reason) {
         List.copyOf(seats.keySet()).forEach(seat -> lose(seat, reason));
     }
@@ -197,7 +197,7 @@ final class Participation {
     }
 
     /**
-     * Takes, keeps and gives up seats, according to what is known about the group.
+     * Takes, keeps and releases seats, according to what is known about the group.
      *
      * @param linkedSince since when this node has a neighbour; {@link Long#MAX_VALUE} if it has none
      */
@@ -244,7 +244,7 @@ final class Participation {
     }
 
     /**
-     * Gives up the seats for which another node has a greater fence. This node names that one as successor: others may
+     * Releases the seats for which another node has a greater fence. This node names that one as successor: others may
      * not know its claim yet, and would take the seat because it looks free.
      */
     private void yieldToGreater(ClaimGroup known, long now) {

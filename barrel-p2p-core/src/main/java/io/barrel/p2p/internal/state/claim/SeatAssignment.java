@@ -54,7 +54,7 @@ final class SeatAssignment {
 
     /**
      * Rendezvous hashing: the node with the greatest hash of seat and node. A joining node takes a few seats from each
-     * other node, and a leaving one gives up only its own.
+     * other node, and a leaving one releases only its own.
      */
     private @Nullable NodeId spread(int seat) {
         NodeId winner = null;

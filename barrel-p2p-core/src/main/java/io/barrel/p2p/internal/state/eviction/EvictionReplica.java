@@ -161,7 +161,7 @@ public final class EvictionReplica implements ReplicatedState {
             left = true;
             broadcasts.resetThrottle();
         } else if (input instanceof StateInput.KeepTombstones || input instanceof StateInput.Notified) {
-            // Evictions are forgotten after a fixed time, and depend on no other part.
+            // Evictions are forgotten after a fixed time, and depend on no other replicated state.
         } else {
             throw new UnhandledCaseException(input);
         }
@@ -218,7 +218,7 @@ public final class EvictionReplica implements ReplicatedState {
         boolean isFull = replica.size() >= maxEntries && held(eviction) == null;
         Eviction sent = isFull || legacyOnly ? Eviction.ofAll(eviction.cache()) : eviction;
         ReplicaEntry before = held(sent);
-        // Some nodes may not have the entry yet that this one replaces. They must still evict all that it said.
+        // Some nodes may not have the entry yet that this one replaces. They must still evict all that it listed.
         if (legacyOnly && before != null) {
             keepForCurrentNodes(before, sent.cache());
         }
@@ -280,7 +280,7 @@ public final class EvictionReplica implements ReplicatedState {
                 received.add(new Eviction(named.cache(), key, value.unless()));
             }
         } catch (MalformedInputException e) {
-            // The replica refuses it, and says so.
+            // The replica refuses it, and reports that.
         }
     }
 

@@ -35,7 +35,7 @@ final class ReasonText {
         return encoded;
     }
 
-    /** Decodes the text for people. */
+    /** Decodes the text for display. */
     static String decode(String signed) {
         if (!signed.startsWith(BEGIN) || !signed.endsWith(END) || signed.length() < BEGIN.length() + END.length()) {
             return signed;

@@ -30,7 +30,7 @@ final class RevocationCodec {
     }
 
     /**
-     * The key that is said to have signed an entry with that key.
+     * The key that is claimed to have signed an entry with that key.
      *
      * @throws MalformedInputException if it is too short
      */

@@ -14,8 +14,8 @@ import java.util.List;
 /**
  * The statement of an issuer about a node, with its signature, which is not checked before {@link #isSignedFor}.
  *
- * @param issuerKey the key that is said to have signed it
- * @param issuer the node that is said to have signed it
+ * @param issuerKey the key that is claimed to have signed it
+ * @param issuer the node that is claimed to have signed it
  * @param node the barred name
  * @param keys fingerprints of the barred keys, lower-case hex, ascending, each once
  * @param reason the reason, as {@link ReasonText} encodes it

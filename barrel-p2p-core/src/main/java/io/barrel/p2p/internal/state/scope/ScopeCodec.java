@@ -18,7 +18,7 @@ public final class ScopeCodec {
 
     private ScopeCodec() {}
 
-    /** Stands for the name of a scope in keys, which have no room for it: its XXH3 in hex. Empty without a scope. */
+    /** Stands for the name of a scope in keys, which have no space for it: its XXH3 in hex. Empty without a scope. */
     public static String tag(Scope scope) {
         return scope.name()
                 .map(name -> Hashing.xxh3_64().hashBytesToLong(name.getBytes(StandardCharsets.UTF_8)))

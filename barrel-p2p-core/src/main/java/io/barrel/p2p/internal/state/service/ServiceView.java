@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The services that living members offer, as any thread reads them: a list for each service, which is replaced when it
- * changes, so that a look-up costs no more than a look into a map. The loop writes it.
+ * The services that live members offer, as any thread reads them: a list for each service, which is replaced when it
+ * changes, so that a lookup costs no more than one map access. The loop writes it.
  */
 public final class ServiceView {
 

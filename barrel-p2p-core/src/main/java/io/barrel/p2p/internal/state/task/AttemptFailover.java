@@ -22,7 +22,7 @@ public final class AttemptFailover {
 
     /**
      * The priority with which this node takes part in groups of jobs and topics. It has no effect on their placement, and
-     * tells this node from those of e3651f1, which have 0.
+     * distinguishes this node from those of e3651f1, which have 0.
      */
     public static final int PRIORITY = 1;
 
@@ -143,7 +143,7 @@ public final class AttemptFailover {
     }
 
     /**
-     * A node of e3651f1 acts only with the seat. So if it is next, this node gives up its seats for a moment.
+     * A node of e3651f1 acts only with the seat. So if it is next, this node releases its seats for a moment.
      *
      * @return whether it does
      */

@@ -31,7 +31,7 @@ public record JobState(
         JobControlState control,
         AttemptState attempt) {
 
-    /** An occurrence is given up after this many nodes have died while they ran it: the job itself may be the cause. */
+    /** An occurrence is abandoned after this many nodes have died while they ran it: the job itself may be the cause. */
     static final int MAX_DEATHS = 3;
 
     /** The backoff before the second attempt. It doubles with each further one. */
@@ -49,7 +49,7 @@ public record JobState(
     private static final long LIMIT_WITHOUT_TICK_MILLIS = 60_000;
 
     /**
-     * Where the present occurrence is in its life, as all nodes see it. While it runs, its node has a {@link TaskRun}.
+     * The phase of the current occurrence, as all nodes see it. While it runs, its node has a {@link TaskRun}.
      *
      * <pre>
      * phase          event                                     method    next phase

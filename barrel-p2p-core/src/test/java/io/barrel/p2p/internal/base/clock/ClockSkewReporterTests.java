@@ -22,7 +22,7 @@ class ClockSkewReporterTests {
     private final List<Long> times = new ArrayList<>();
     private long now;
 
-    /** What is said within that time, asked each second. */
+    /** What is reported within that time, polled each second. */
     private List<ClockSkewReport> during(long seconds, ClockComparison verdict) {
         List<ClockSkewReport> said = new ArrayList<>();
         for (int i = 0; i < seconds; i++) {

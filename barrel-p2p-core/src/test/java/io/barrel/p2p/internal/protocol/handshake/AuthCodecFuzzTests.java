@@ -13,7 +13,7 @@ class AuthCodecFuzzTests {
             byte[] body = AuthCodec.body(message);
             assertThat(AuthCodec.decode(body)).hasSameClassAs(message);
             assertThat(AuthCodec.body(AuthCodec.decode(body))).isEqualTo(body);
-            // Those that are not Protocol Buffers can be said in one way only; of another version only the number is
+            // Those that are not Protocol Buffers have one encoding only; of another version only the number is
             // kept.
             if (!(message instanceof AuthMessage.SessionOffer) && !(message instanceof AuthMessage.ForeignHello)) {
                 assertThat(body).isEqualTo(input);

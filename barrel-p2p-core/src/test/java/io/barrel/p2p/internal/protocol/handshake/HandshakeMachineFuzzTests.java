@@ -17,7 +17,7 @@ class HandshakeMachineFuzzTests {
 
     private static final PublicKey PINNED = new HandshakeTestNode("pinned@h").identity.publicKey();
 
-    /** Without the cookie and without a pinned key nobody gets in, whatever he says and when. */
+    /** Without the cookie and without a pinned key nobody gets in, whatever is sent and when. */
     @FuzzTest
     void attackerIsNeverAdmitted(FuzzedDataProvider data) {
         FuzzedRandom random = new FuzzedRandom(data);
@@ -48,7 +48,7 @@ class HandshakeMachineFuzzTests {
             case 1 -> new HandshakeInput.ControlStreamOpened();
             case 2 -> new HandshakeInput.TimedOut();
             case 3 -> new HandshakeInput.Received(ByteBuffer.wrap(random.bytes(300)));
-            // What the victim said is said to it.
+            // What the victim sent is reflected to it.
             case 4 -> new HandshakeInput.Received(ByteBuffer.wrap(end.transcript()));
             default -> new HandshakeInput.Received(AuthCodec.encode(message(random, attacker)));
         };

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whom a revocation bars is refused, whichever end dialled and whatever else speaks for it. */
+/** A revoked peer is refused, whichever end dialled and whatever else would admit it. */
 class HandshakeRevocationTests {
 
     private final HandshakeTestNode alice = new HandshakeTestNode("alice@a");
     private final HandshakeTestNode bob = new HandshakeTestNode("bob@b");
     private final RevokedSet barred = new RevokedSet();
 
-    /** What is revoked, and may be while a handshake is under way. */
+    /** What is revoked, and may be while a handshake is in progress. */
     private static final class RevokedSet implements RevocationCheck {
 
         private final Set<NodeId> nodes = new HashSet<>();

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whom a node believes that a new key followed from the pinned one (docs/protocol.md, section 2.6). */
+/** When a node accepts that a new key followed from the pinned one (docs/protocol.md, section 2.6). */
 class SuccessionTests {
 
     private static final long HOUR = 3_600_000;
@@ -30,7 +30,7 @@ class SuccessionTests {
         return new SuccessionChain(List.of(links));
     }
 
-    /** Alice dials bob with that identity, said to have come about so. */
+    /** Alice dials bob with that identity, and claims that succession. */
     private HandshakePair dial(NodeIdentity identity, SuccessionLink... links) {
         alice.identity = identity.after(chain(links));
         return HandshakePair.of(alice, bob).run();

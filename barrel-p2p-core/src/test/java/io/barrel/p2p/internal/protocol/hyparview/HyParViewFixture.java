@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** A machine under test: what it is told, and what it answered to the last input. */
+/** A machine under test: its inputs, and its outputs for the last input. */
 final class HyParViewFixture {
 
     static final Peer SELF = peer("self");

@@ -23,7 +23,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Whatever a machine is told, by peers good or bad, its invariants hold after each input. */
+/** Whatever a machine receives, from honest or hostile peers, its invariants hold after each input. */
 class HyParViewPropertyTests {
 
     private static final int INPUTS = 300;

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/** A Plumtree machine under test: what it is told, what it answered to the last input, and which timers it has set. */
+/** A Plumtree machine under test: its inputs, its outputs for the last input, and which timers it has set. */
 public final class PlumtreeFixture {
 
     public static final NodeId SELF = node("self");

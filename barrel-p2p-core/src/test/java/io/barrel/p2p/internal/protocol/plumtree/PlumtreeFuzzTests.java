@@ -29,7 +29,7 @@ class PlumtreeFuzzTests {
     private final Set<NodeId> neighbours = new HashSet<>();
     private final Map<ByteBuffer, Integer> delivered = new HashMap<>();
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void treeIsOfNeighboursAndEachBroadcastIsDeliveredOnce(FuzzedDataProvider data) {
         new PlumtreeFuzzTests().play(new FuzzedRandom(data));

@@ -206,7 +206,7 @@ class PlumtreeMemoryTests {
                 .endsWith(new Graft(List.of(id(1_000_000))));
     }
 
-    /** A member that announces what does not exist, as fast as it likes. */
+    /** A member that announces what does not exist, at any rate. */
     @Test
     void whoFloodsWithAnnouncementsTakesNoRoomFromOthers() {
         PlumtreeFixture machine = PlumtreeFixture.with("honest", "liar");

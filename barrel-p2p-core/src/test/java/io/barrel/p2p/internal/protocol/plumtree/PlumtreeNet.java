@@ -48,7 +48,7 @@ final class PlumtreeNet {
         }
     }
 
-    /** One direction: what is on its way to one machine from another. */
+    /** One direction: what is in flight to one machine from another. */
     private record Link(Node from, Node to, Queue<GossipInput> inFlight) {}
 
     /** A machine, what it is called, what it delivered, and its timers. */
@@ -193,14 +193,14 @@ final class PlumtreeNet {
         now = end;
     }
 
-    /** Part of what is on its way arrives, and no time passes. */
+    /** Part of what is in flight arrives, and no time passes. */
     void deliverSome() {
         for (int i = random.nextInt(2 * nodes.size()); i > 0; i--) {
             deliverOne();
         }
     }
 
-    /** All that is on its way arrives, and so does what that leads to, before any timer fires. */
+    /** All that is in flight arrives, and so does what that leads to, before any timer fires. */
     void deliverAtOnce() {
         boolean more = true;
         while (more) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** The tree: who gets a broadcast in full, who is told of it, and how edges change. */
+/** The tree: who gets a broadcast in full, who gets an announcement, and how edges change. */
 class PlumtreeTests {
 
     @Test

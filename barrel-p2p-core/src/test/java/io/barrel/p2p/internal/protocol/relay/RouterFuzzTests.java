@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Peers ask for routes and answer requests that nobody made, while links come and go. */
+/** Peers request routes and reply to requests that nobody made, while links come and go. */
 class RouterFuzzTests implements RouterPorts {
 
     private static final NodeId SELF = RouterNet.node("self");
@@ -46,7 +46,7 @@ class RouterFuzzTests implements RouterPorts {
         return linked;
     }
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void searchesEndAndAreBoundedAndWhatIsSentIsFitForItsReceiver(FuzzedDataProvider data) {
         new RouterFuzzTests().play(new FuzzedRandom(data));

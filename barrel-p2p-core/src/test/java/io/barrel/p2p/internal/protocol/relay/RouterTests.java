@@ -175,7 +175,7 @@ class RouterTests {
                 .isThrownBy(() -> net.feed(node("r"), new RouterInput.RequestReceived(node("a"), forged)));
     }
 
-    /** An honest node that passed it on, or answered it, would be cut off by the next: a message names seven nodes. */
+    /** An honest node that passed it on, or answered it, would be dropped by the next: a message names seven nodes. */
     @Test
     void requestThatClaimsToHaveComeFarIsNotPassedOnBeyondWhatAnAnswerNames() {
         RouterNet net = net("a", "r", "b");

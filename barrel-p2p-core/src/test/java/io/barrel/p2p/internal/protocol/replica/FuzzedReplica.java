@@ -37,7 +37,7 @@ public final class FuzzedReplica {
     /**
      * Says what is not even asked for.
      *
-     * @param entry the next entry it tells of
+     * @param entry the next entry it sends
      */
     public FuzzedReplica(FuzzedRandom random, Supplier<ReplicaEntry> entry) {
         this.random = random;
@@ -47,7 +47,7 @@ public final class FuzzedReplica {
     /**
      * A message.
      *
-     * @param asked what the replica said last, to be answered in its session mostly; null if nothing
+     * @param asked what the replica sent last, to be answered in its session mostly; null if nothing
      * @throws io.barrel.p2p.wire.MalformedInputException if no codec would have let it through
      */
     public Optional<ReplicaMessage> message(ReplicaMessage asked) {

@@ -37,7 +37,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** A peer that has authenticated and says what it likes. */
+/** A peer that has authenticated and sends arbitrary messages. */
 class HostileReplicaTests {
 
     private static final NodeId EVIL = node("evil");

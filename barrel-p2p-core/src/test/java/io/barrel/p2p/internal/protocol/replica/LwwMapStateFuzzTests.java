@@ -26,7 +26,7 @@ class LwwMapStateFuzzTests {
     private ReplicaMessage asked = FuzzedReplica.none();
     private long now;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void everyWriteIsAnsweredOnceAndReadAtOnce(FuzzedDataProvider data) {
         new LwwMapStateFuzzTests().play(new FuzzedRandom(data));

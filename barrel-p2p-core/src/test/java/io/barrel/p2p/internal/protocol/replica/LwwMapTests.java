@@ -196,7 +196,7 @@ class LwwMapTests {
         assertThat(a.replica.size()).isZero();
     }
 
-    /** Both have run out; of the first the application is told, and it writes the other again at once. */
+    /** Both have expired; the application is notified of the first, and it writes the other again at once. */
     @Test
     void keyThatIsWrittenAgainDuringTheSweepStays() {
         long[] wall = {EPOCH};
@@ -313,7 +313,7 @@ class LwwMapTests {
         assertThat(replica.get(bytes("k199"))).isNotNull();
     }
 
-    /** A node is cut off while another removes a key, comes back, and everything is compared. */
+    /** A node is partitioned while another removes a key, comes back, and everything is compared. */
     private static boolean removalSurvives(long seed, boolean keep, int minutesAway) {
         ReplicaNet net = new ReplicaNet(seed);
         Node a = net.map("a");

@@ -32,7 +32,7 @@ class ReplicaFuzzTests {
     private final Map<ByteString, ReplicaEntry> model = new HashMap<>();
     private ReplicaMessage asked = FuzzedReplica.none();
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void holdsTheGreatestOfWhatItTookAndNoMore(FuzzedDataProvider data) {
         new ReplicaFuzzTests().play(new FuzzedRandom(data));
@@ -118,7 +118,7 @@ class ReplicaFuzzTests {
         return new ReplicaEntry(key, version, value);
     }
 
-    /** The version of an entry of a map: a stamp and a node. */
+    /** The version of an entry of a map: a timestamp and a node. */
     @FuzzTest
     void dotThatIsReadIsWrittenTheSame(byte[] input) {
         ByteString version = ByteString.copyFrom(input);

@@ -15,10 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a comparison costs: encoded payloads of frames, without those of links and QUIC. */
+/** What a sync session costs: encoded payloads of frames, without those of links and QUIC. */
 class ReplicaTrafficTests {
 
-    /** One comparison of one node with another. */
+    /** One sync session of one node with another. */
     private record Cost(int entries, long bytes, long roundTrips, long listingAll) {
 
         String csv(String what) {

@@ -19,7 +19,7 @@ public final class StandaloneReplica {
                 () -> false);
     }
 
-    /** Starts a part, which is synchronized at once. */
+    /** Starts a replicated state, which is synchronized at once. */
     public static <P extends DurableState> P started(P part) {
         part.handle(new SyncInput.Started(), 0);
         part.handle(new SyncInput.ContactsTried(ContactSearchResult.ALONE), 0);

@@ -173,7 +173,7 @@ class StopOfAllTests {
     }
 
     /**
-     * A computer without a battery begins with an earlier time, until it hears the right one. That may be before or after
+     * A computer without a battery begins with an earlier time, until it gets the right one. That may be before or after
      * the node last met others.
      */
     @ParameterizedTest

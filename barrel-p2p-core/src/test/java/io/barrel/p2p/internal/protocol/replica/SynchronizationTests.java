@@ -24,7 +24,7 @@ class SynchronizationTests {
         return net.startApart(name, Map.of(), 0);
     }
 
-    /** A synchronized node with that many keys, which has told nobody of them. */
+    /** A synchronized node with that many keys, which has not sent them to any peer. */
     private Node founder(int keys) {
         Node founder = empty("founder");
         founder.handle(new SyncInput.ContactsTried(ContactSearchResult.ALONE));

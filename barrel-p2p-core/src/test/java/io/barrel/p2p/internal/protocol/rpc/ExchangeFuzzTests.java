@@ -31,7 +31,7 @@ class ExchangeFuzzTests implements ExchangePorts {
     private static final List<Integer> SIZES = List.of(300_000, BufferPool.MIN_POOLED_BYTES, 1, 1, 1, 1, 1, 1);
     private static final List<MessagingFailure> FAILURES = List.of(MessagingFailure.values());
 
-    /** Those that the answering side can tell of. */
+    /** Those that the server side can report. */
     private static final List<MessagingFailure> TOLD = List.of(
             MessagingFailure.NO_HANDLER,
             MessagingFailure.REJECTED,
@@ -46,7 +46,7 @@ class ExchangeFuzzTests implements ExchangePorts {
     private final Map<Object, Integer> inWindow = new HashMap<>();
     private final Set<NodeId> full = new HashSet<>();
 
-    /** So little that some messages and replies find no room. */
+    /** So little that some messages and replies do not fit. */
     private final NodeMemory memory = new NodeMemory(0);
 
     private final BufferPool pool = new BufferPool();
@@ -89,7 +89,7 @@ class ExchangeFuzzTests implements ExchangePorts {
         return !address.equals("unhandled");
     }
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void everyCallEndsOnceAndEveryMessageIsHandledOnce(FuzzedDataProvider data) {
         new ExchangeFuzzTests().play(new FuzzedRandom(data));
@@ -144,7 +144,7 @@ class ExchangeFuzzTests implements ExchangePorts {
                 if (!calls.isEmpty()) {
                     OutboundCall call = random.any(calls);
                     handle(new ExchangeInput.Cancel(call));
-                    ended.add(call); // by its caller, to whom nothing is said
+                    ended.add(call); // by its caller, which is not notified
                 }
             }
             case 8 -> {

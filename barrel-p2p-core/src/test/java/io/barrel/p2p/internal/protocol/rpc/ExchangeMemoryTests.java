@@ -200,7 +200,7 @@ class ExchangeMemoryTests {
         assertThat(b.exchange.isIdle(a.id)).isTrue();
     }
 
-    /** One that brings more than there is room for does not keep its place before the others. */
+    /** One that brings more than there is capacity for does not keep its place before the others. */
     @Test
     void conversationsThatWaitForMemoryTakeTurns() {
         MemoryBudget memory = b.memory.received();
@@ -214,7 +214,7 @@ class ExchangeMemoryTests {
         OutboundCall small = a.request(b, "small", "x");
         net.run(10);
 
-        // Room for one conversation at a time, and for the first of its two messages.
+        // Capacity for one conversation at a time, and for the first of its two messages.
         memory.release(memory.max() * 5 / 12 + 4_096);
         net.run(500);
         assertThat(b.before).hasSize(1);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of messages: delivered, answered, refused, given up. */
+/** What becomes of messages: delivered, answered, refused, abandoned. */
 class ExchangeTests {
 
     private final ExchangeNet net = new ExchangeNet(1);
@@ -213,7 +213,7 @@ class ExchangeTests {
             calls.add(small.send(b, "echo", large));
             net.run(50);
         }
-        // Two are under way, two wait.
+        // Two are in flight, two wait.
         assertThat(calls.stream().map(small::outcome))
                 .containsExactly("ok ", "ok ", "under way", "under way", "OVERLOADED", "OVERLOADED");
         assertThat(small.exchange.maxQueueUtilization()).isBetween(0.9, 1.0);

@@ -127,7 +127,7 @@ class HostileExchangeTests {
         a.full = true;
         int number = 0;
         while (a.outputs(ExchangeOutput.Violated.class).isEmpty()) {
-            // The outputs of many inputs are looked through once.
+            // The outputs of many inputs are scanned once.
             for (int i = 0; i < 10_000; i++) {
                 sendFrame(Kind.REQUEST, "nobody", 1, ++number, 0, 0, 0);
             }

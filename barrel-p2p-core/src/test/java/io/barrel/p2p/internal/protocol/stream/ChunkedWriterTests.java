@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("FutureReturnValueIgnored") // the tests look at what is sent
+@SuppressWarnings("FutureReturnValueIgnored") // the tests inspect what is sent
 class ChunkedWriterTests {
 
     private static final int LONG = 600_000;

@@ -128,7 +128,7 @@ final class ModelledPath {
             for (ByteBuffer next = sender.nextDataFrame(); next != null; next = sender.nextDataFrame()) {
                 transmit(ByteBuffer.allocate(next.remaining()).put(next).flip());
             }
-            // When everything is under way, there may be room for more.
+            // When everything is in flight, there may be capacity for more.
         } while (burst == 0 && sender.isWritable());
     }
 

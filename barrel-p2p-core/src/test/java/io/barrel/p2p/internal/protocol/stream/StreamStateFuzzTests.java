@@ -10,7 +10,7 @@ import io.barrel.p2p.stream.StreamFailure;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The other node says what it likes. */
+/** The peer sends arbitrary frames. */
 class StreamStateFuzzTests {
 
     @FuzzTest

@@ -11,7 +11,7 @@ import io.barrel.p2p.roster.MemberStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The wall clock of a node was set back: lives that are known have begun in its future, and are lives nevertheless. */
+/** The wall clock of a node was set back: known incarnations began in its future, and are still valid. */
 class ClockSetBackTests extends RosterFixture {
 
     private static final long HOUR = Duration.ofHours(1).toMillis();

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node that loses several neighbours at once looks at other members. */
+/** A node that loses several neighbours at once probes other members. */
 class MassFailureProbeTests extends RosterFixture {
 
     private static final int MEMBERS = 100;

@@ -16,10 +16,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How a suspect speaks for itself, and others for it. */
+/** How a suspect refutes a suspicion, and how others vouch for it. */
 class RefutationTests extends RosterFixture {
 
-    /** What somebody claims this node said of itself. */
+    /** What another node claims this node announced about itself. */
     private MemberEntry alleged(long incarnation, long refutation) {
         return new MemberEntry(
                 self.id,

@@ -86,7 +86,7 @@ class RosterClusterTests {
             assertThat(node.entry(victim.id)).isEqualTo(others.get(0).entry(victim.id));
             assertThat(node.roster.digest()).isEqualTo(others.get(0).roster.digest());
         });
-        // Four lost a link to it and say so; each may tell of the death before it hears of another's.
+        // Four lost a link to it and report it; each may announce the death before it receives another's report.
         assertThat(broadcasts(others)).isBetween(5L, 8L);
     }
 
@@ -157,7 +157,7 @@ class RosterClusterTests {
         net.pause(sleeper, Duration.ofSeconds(20));
         net.run(Duration.ofSeconds(60));
         assertThat(others).allSatisfy(node -> {
-            // Before the death there may be a suspicion by a probe, objected to by who heard the sleeper a moment ago.
+            // Before the death there may be a suspicion by a probe, objected to by a recent contact of the paused node.
             List<P2pEvent> events = node.events(P2pEvent.class);
             assertThat(node.events(MemberDown.class)).hasSize(1);
             MemberDown death = node.events(MemberDown.class).get(0);

@@ -13,7 +13,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.List;
 
-/** A machine alone, and what others would tell it. */
+/** A machine alone, and what others would send it. */
 abstract class RosterFixture {
 
     static final long INCARNATION = timestamp(EPOCH - 10_000);
@@ -29,7 +29,7 @@ abstract class RosterFixture {
     final RosterNet net = new RosterNet(42, NO_PROBES);
     final Node self = net.start("self");
 
-    /** With a neighbour it may speak of others. */
+    /** With a neighbour it may report on others. */
     RosterFixture() {
         self.handle(new RosterInput.NeighborUp(node("neighbour")));
         self.outputs.clear();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node that starts, is cut off, leaves and forgets: what it says then, and what it tells its application. */
+/** A node that starts, is cut off, leaves and forgets: what it sends then, and what its application is notified of. */
 class RosterLifecycleTests extends RosterFixture {
 
     private static final NodeId NEIGHBOUR = node("neighbour");
@@ -296,7 +296,7 @@ class RosterLifecycleTests extends RosterFixture {
         shuffled.forEach(entry -> node.deliver(entry.node(), entry));
     }
 
-    /** Whatever is said of a member, its application hears of one life after the other, each with its end before the next. */
+    /** Whatever is gossiped about a member, the application sees its incarnations in order, each ended before the next. */
     @ParameterizedTest
     @ValueSource(longs = {11, 12, 13, 14, 15, 16, 17, 18})
     void upAndDownAlternate(long seed) {

@@ -252,7 +252,7 @@ final class RosterNet {
         return seen;
     }
 
-    /** A probe reaches who is neither dead nor held up, and nobody beyond a partition. */
+    /** A probe reaches a node that is neither dead nor paused, and none beyond a partition. */
     private void probe(Node from, NodeId to) {
         later(100, () -> {
             Node node = nodes.get(to);
@@ -372,7 +372,7 @@ final class RosterNet {
         return new PeerAddress(name + ".example", 9_100);
     }
 
-    /** The first stamp of a millisecond. */
+    /** The first timestamp of a millisecond. */
     static long timestamp(long millis) {
         return new HybridClock(() -> millis, Duration.ZERO).now();
     }

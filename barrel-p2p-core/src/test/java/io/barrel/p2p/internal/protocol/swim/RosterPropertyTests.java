@@ -33,7 +33,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** What holds whatever is said of members, by whatever way, in whatever order. */
+/** What holds whatever is gossiped about members, by whatever path, in whatever order. */
 class RosterPropertyTests {
 
     private static final long INCARNATION = timestamp(EPOCH - 10_000);
@@ -45,7 +45,7 @@ class RosterPropertyTests {
 
     private record Story(boolean there, boolean suspected, long life) {}
 
-    /** Broadcasts, comparisons, links, probes, pauses, departures and silence: then 90 s of peace. */
+    /** Broadcasts, syncs, links, probes, pauses, departures and silence: then 90 s without faults. */
     @Property(tries = 300)
     void eventsTellOneIncarnationAfterTheOtherAndEverySuspicionIsDecided(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
@@ -197,7 +197,7 @@ class RosterPropertyTests {
         return remembered;
     }
 
-    /** Accusations, verdicts, objections and farewells, to each of two in another order; then they compare. */
+    /** Accusations, verdicts, objections and departures, to each of two in another order; then they sync. */
     @Property(tries = 150)
     void sameNewsInAnyOrderGiveTheSameRoster(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);

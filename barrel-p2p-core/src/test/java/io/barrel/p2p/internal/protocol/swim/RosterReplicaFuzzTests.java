@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Others tell of members, suspect, vouch and lie; links and time come and go. */
+/** Peers report on members, suspect, vouch and lie; links and time come and go. */
 class RosterReplicaFuzzTests {
 
     private static final List<NodeId> NODES = Stream.concat(
@@ -42,7 +42,7 @@ class RosterReplicaFuzzTests {
     private ReplicaMessage asked = FuzzedReplica.none();
     private boolean running = true;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void runningNodeBelievesInItself(FuzzedDataProvider data) {
         new RosterReplicaFuzzTests().play(new FuzzedRandom(data));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Who is accused, and how that runs out. */
+/** Who is accused, and how a suspicion expires. */
 class SuspicionTests extends RosterFixture {
     @Test
     void lostPeerIsAccused() {
@@ -251,7 +251,7 @@ class SuspicionTests extends RosterFixture {
         assertThat(self.status(X)).isEqualTo(MemberStatus.DEAD);
     }
 
-    /** As if the process stood still: its timers and all else come late. */
+    /** As if the process was paused: its timers and all else come late. */
     private void pauseProcess(long millis) {
         net.pause(self, Duration.ofMillis(millis));
         millis(millis);

@@ -52,7 +52,7 @@ class ClaimReplicaFuzzTests {
     private long wall = EPOCH;
     private long now;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void seatsAreGrantedOnceAndWithRisingFences(FuzzedDataProvider data) {
         new ClaimReplicaFuzzTests().play(new FuzzedRandom(data));

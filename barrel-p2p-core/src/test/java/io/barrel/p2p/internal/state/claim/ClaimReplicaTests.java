@@ -74,7 +74,7 @@ class ClaimReplicaTests {
         receive(releasedClaim());
         assertThat(copies()).containsExactly(true);
 
-        // It goes on looking at the group.
+        // It keeps checking the group.
         receive(new OwnedEntry(GROUP, OTHER, LIFE, LIFE + 1, null));
         assertThat(copies()).containsExactly(true);
 

@@ -50,7 +50,7 @@ class EvictionReplicaFuzzTests {
     private long wall = EPOCH;
     private long now;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void whatIsEvictedHereIsTold(FuzzedDataProvider data) {
         new EvictionReplicaFuzzTests().play(new FuzzedRandom(data));

@@ -45,7 +45,7 @@ class MapsReplicaFuzzTests {
     private long wall = EPOCH;
     private long now;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void everyWriteIsAnsweredAndReadAtOnceAndNothingMoreIsShownThanHeld(FuzzedDataProvider data) {
         new MapsReplicaFuzzTests().play(new FuzzedRandom(data));

@@ -135,7 +135,7 @@ class MapsReplicaTests {
                     .orElse(null);
         }
 
-        /** Changed keys of which the part has told the application. */
+        /** Changed keys of which the replicated state has notified the application. */
         List<String> told() {
             List<String> told = new ArrayList<>();
             for (ProtocolOutput output : outputs) {

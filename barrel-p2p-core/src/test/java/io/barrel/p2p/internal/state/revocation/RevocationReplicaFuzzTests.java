@@ -47,7 +47,7 @@ class RevocationReplicaFuzzTests {
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private ReplicaMessage asked = FuzzedReplica.none();
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void onlyTheAdministratorRevokes(FuzzedDataProvider data) {
         new RevocationReplicaFuzzTests().play(new FuzzedRandom(data));

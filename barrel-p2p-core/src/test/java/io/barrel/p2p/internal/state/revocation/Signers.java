@@ -25,7 +25,7 @@ final class Signers {
         return identity.publicKey().fingerprint();
     }
 
-    /** A book that honours the administrator. */
+    /** A registry that honours the administrator. */
     static RevocationRegistry registry() {
         return new RevocationRegistry(SELF, CLUSTER, List.of(fingerprint(ADMIN)));
     }

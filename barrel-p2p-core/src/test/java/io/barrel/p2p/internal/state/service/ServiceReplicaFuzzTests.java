@@ -49,7 +49,7 @@ class ServiceReplicaFuzzTests {
     private ReplicaMessage asked = FuzzedReplica.none();
     private long wall = EPOCH;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void ownServicesAreShownAndThoseOfMembersOnly(FuzzedDataProvider data) {
         new ServiceReplicaFuzzTests().play(new FuzzedRandom(data));
@@ -137,7 +137,7 @@ class ServiceReplicaFuzzTests {
 
     private static ReplicaEntry entry(FuzzedRandom random) {
         NodeId node = random.any(NODES);
-        // A later life of this node itself is news that the roster has first, and outdoes.
+        // A later incarnation of this node itself is an update that the roster gets first, and supersedes.
         long life = random.nextInt(8) == 0 ? random.nextLong() : LIFE + random.nextInt(3);
         ServiceEntry said = new ServiceEntry(
                 random.any(SERVICES),

@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** One registry, and what others would tell it. */
+/** One registry, and what others would send it. */
 class ServiceReplicaTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
@@ -194,7 +194,7 @@ class ServiceReplicaTests {
     void falseEntriesAboutThisNodeAreRefuted() {
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of("k", "v"))));
         outputs.clear();
-        // Nobody may say it by broadcast; anti-entropy brings it all the same.
+        // No node may broadcast it; anti-entropy brings it all the same.
         receive(SELF, LIFE, timestamp(EPOCH + 30_000), false);
         assertThat(submitted()).singleElement().satisfies(entry -> {
             assertThat(entry.offered()).isTrue();

@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What the application is told about its reminders. */
+/** What the application learns about its reminders. */
 class RemindersClientTests {
 
     private static RemindersClient of(StubClaimPort node) {

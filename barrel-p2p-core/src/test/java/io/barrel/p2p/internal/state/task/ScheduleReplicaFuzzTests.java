@@ -66,7 +66,7 @@ class ScheduleReplicaFuzzTests {
     private long wall = EPOCH;
     private long now;
 
-    /** One object of the class gets every input: what a scene holds is in another. */
+    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
     void onlyWhoHasTheSeatBeginsARunAndOneAtATime(FuzzedDataProvider data) {
         new ScheduleReplicaFuzzTests().play(new FuzzedRandom(data));

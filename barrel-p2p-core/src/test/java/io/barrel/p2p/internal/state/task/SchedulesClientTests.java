@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What the application is told about the jobs of its node. */
+/** What the application learns about the jobs of its node. */
 class SchedulesClientTests {
 
     private static SchedulesClient of(StubClaimPort node) {
