@@ -172,7 +172,7 @@ class AdmissionTests extends LocalNodesTest {
         awaitPeers(node, start("friend", to(node)));
     }
 
-    /** Both ends count the refusal, and no other failure, in status and metric, and tell of it by an event. */
+    /** Both ends count the refusal, and no other failure, in status and metric, and report it by an event. */
     private static void awaitRejected(LocalNode by, LocalNode refused) {
         for (LocalNode node : List.of(by, refused)) {
             await().atMost(30, TimeUnit.SECONDS).untilAsserted(() -> {

@@ -45,14 +45,14 @@ public final class ByzantineRuntime implements NodeRuntime {
 
     private volatile @Nullable Loop loop;
 
-    /** What the node gets when it is created keeps this clock; each start asks for it anew. */
+    /** What the node gets when it is created keeps this clock; each start requests it again. */
     public volatile Clock clock = honest.clock();
 
     public ByzantineRuntime() {
         this(UnaryOperator.identity());
     }
 
-    /** A world in which the node also says of itself what those claims make of the truth. */
+    /** A runtime in which {@code claims} also falsifies what the node claims about itself. */
     ByzantineRuntime(UnaryOperator<Authenticator> claims) {
         this.claims = claims;
     }

@@ -98,7 +98,7 @@ class CertificateRotationTests extends LocalNodesTest {
         Map<NodeId, String> last = new HashMap<>();
         for (int round = 0; round < ROTATIONS; round++) {
             for (LocalNode node : nodes) {
-                // Before it: links may be made anew before the call returns.
+                // Before it: links may be re-established before the call returns.
                 rotated.put(node.name, Instant.now());
                 RotationResult result = node.p2p.keyRotation().rotateCertificate();
                 last.put(node.name, result.fingerprint());

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 
 /**
  * An application with a job and an election called "cleanup", on today's core or in a {@link ReleasedCore}. So it has only
- * interfaces of the JDK: they tell whether it leads, give its address, and stop it.
+ * interfaces of the JDK: they report whether it leads, give its address, and stop it.
  */
 final class CleanupProgram implements BooleanSupplier, Supplier<String>, Runnable {
 

@@ -86,7 +86,7 @@ class ClusterTests extends LocalNodesTest {
 
         c.p2p.leave().toCompletableFuture().get(30, TimeUnit.SECONDS);
 
-        // The stage does not wait for a peer that stands still for a second.
+        // The stage does not wait for a peer that is paused for a second.
         await().untilAsserted(() -> {
             assertThat(a.activePeers()).containsExactly(b.name);
             assertThat(b.activePeers()).containsExactly(a.name);

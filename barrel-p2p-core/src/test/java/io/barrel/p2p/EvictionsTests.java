@@ -19,7 +19,7 @@ class EvictionsTests extends LocalNodesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final KeyHash KEY = KeyHash.of("apple");
 
-    /** What a cache was told: its key, or "all". */
+    /** What a cache was notified of: its key, or "all". */
     private static final class Cache implements EvictionListener {
 
         private final List<Object> told = new CopyOnWriteArrayList<>();
@@ -62,7 +62,7 @@ class EvictionsTests extends LocalNodesTest {
                         .functionCounter()
                         .count())
                 .isEqualTo(1);
-        // Counted after the cache was told.
+        // Counted after the cache was notified.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(registry.get("barrel.p2p.cache.evictions")
                                 .tag("origin", "elsewhere")

@@ -163,7 +163,7 @@ class FileTransferTests extends LocalNodesTest {
     @Test
     void fileArrivesWhileAnotherOneIsTakenAway() throws IOException {
         accept(LENGTH, received::add);
-        // Is listed, but not there any more when it is looked at.
+        // Is listed, but not there any more when it is accessed.
         Files.createSymbolicLink(directory.resolve("other.part"), directory.resolve("nowhere"));
 
         send("next", content);

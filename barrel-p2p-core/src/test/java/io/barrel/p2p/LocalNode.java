@@ -33,7 +33,7 @@ public final class LocalNode implements AutoCloseable {
             Duration.ofSeconds(1),
             Optimize.NONE);
 
-    /** No neighbour is taken for lost because a thread of it stands still for a while. */
+    /** No neighbour is taken for lost because a thread of it is paused for a while. */
     public static final LinkConfig PATIENT =
             LinkConfig.builder().idleTimeout(Duration.ofSeconds(5)).build();
 

@@ -80,7 +80,7 @@ class MissingClassTests extends LocalNodesTest {
         }
     }
 
-    /** Loads the core anew, and shares the libraries of the test. */
+    /** Reloads the core, and shares the libraries of the test. */
     private static final class Hiding extends URLClassLoader {
 
         private final String hidden;

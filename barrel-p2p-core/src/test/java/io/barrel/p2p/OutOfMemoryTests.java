@@ -53,7 +53,7 @@ class OutOfMemoryTests extends LocalNodesTest {
         }
     }
 
-    /** Its caches are told last, and read the clock. */
+    /** Its caches are notified last, and read the clock. */
     @Test
     void remainsStoppedIfThereIsNoMemoryForAllThatTheApplicationHasRegistered() {
         Clock usual = runtime.clock;

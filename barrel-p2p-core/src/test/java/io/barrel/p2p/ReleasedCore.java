@@ -25,7 +25,7 @@ final class ReleasedCore extends URLClassLoader {
         return (StateNode) create(StateNodeProgram.class, name, directory, contacts, clock, speed);
     }
 
-    /** Calls the only constructor of a program, whose class is loaded anew for the released core. */
+    /** Calls the only constructor of a program, whose class is reloaded for the released core. */
     Object create(Class<?> program, Object... arguments) {
         try {
             Constructor<?> constructor = loadClass(program.getName()).getDeclaredConstructors()[0];

@@ -76,7 +76,7 @@ final class ReleasedNode implements AutoCloseable {
         }
     }
 
-    /** Says a line and returns the answer. */
+    /** Sends a line and returns the response. */
     String ask(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));

@@ -280,7 +280,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         return node.start();
     }
 
-    /** All are neighbours and on each other's roster, and each hears, answers and serves each. */
+    /** All are neighbours and on each other's roster, and all exchange broadcasts, requests and service calls. */
     private void awaitTalking(ReleasedNode old) {
         int others = nodes.size();
         String alive = Stream.concat(Stream.of(OLD), nodes.stream().map(node -> node.name))
@@ -333,7 +333,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         assertThat(sent).allSatisfy(message -> assertThat(message).succeedsWithin(PATIENCE));
     }
 
-    /** Whatever the released node, through which its news may have come, makes of that. */
+    /** Whatever the released node, through which its update may have come, makes of that. */
     private static void showsItsVersion(Member member) {
         if (member.status() == MemberStatus.ALIVE && !member.node().equals(OLD)) {
             assertThat(member.version()).isEqualTo(Version.current());

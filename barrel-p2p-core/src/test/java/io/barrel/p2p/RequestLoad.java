@@ -26,7 +26,7 @@ final class RequestLoad {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int SEVERAL = 8;
 
-    /** Requests of one thread between two looks at the memory. */
+    /** Requests of one thread between two memory checks. */
     private static final int LOOK = 256;
 
     private final LocalNode from;
@@ -68,7 +68,7 @@ final class RequestLoad {
     /**
      * How it went.
      *
-     * @param answered requests that were answered by what they said
+     * @param answered requests that were answered with their own payload
      * @param outOfOrder requests that were handled before one that the same thread had sent earlier, or again
      * @param failures the others
      * @param nanos how long it took

@@ -77,7 +77,7 @@ class ShardingTests extends LocalNodesTest {
             assertThat(atWork).hasSize(PARTITIONS);
         });
         assertThat(overlaps).isEmpty();
-        // A node hears of another's partitions a moment after that one has them.
+        // A node learns of another's partitions a moment after that one has them.
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(nodes.get(0).p2p.shards().groups())
                         .singleElement()

@@ -41,7 +41,7 @@ import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("FutureReturnValueIgnored") // the tests look at what arrives
+@SuppressWarnings("FutureReturnValueIgnored") // the tests check what arrives
 class StreamsTests extends LocalNodesTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

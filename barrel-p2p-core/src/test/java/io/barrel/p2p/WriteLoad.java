@@ -23,7 +23,7 @@ final class WriteLoad implements AutoCloseable {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** Between two changes of a key, so that the later one has the later stamp on whichever node. */
+    /** Between two changes of a key, so that the later one has the later timestamp on whichever node. */
     private static final long PAUSE_MILLIS = 5;
 
     private final AcknowledgedWrites writes;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What is said of each event, at the endpoint too: scripts look for the words. */
+/** The description of each event, at the endpoint too: scripts look for the words. */
 class NodeEventTests {
 
     private static final NodeId NODE = NodeId.of("orders@b");

@@ -13,7 +13,7 @@ import java.util.Map;
 /** All targets as one: the input chooses. A process for each target takes longer to start than the short run gives it. */
 class AnyTarget {
 
-    /** Begins the line that tells of the first input of a target. */
+    /** Begins the line that reports the first input of a target. */
     static final String REACHED = "reached ";
 
     private static final List<FuzzTarget> TARGETS = FuzzTarget.all();

@@ -22,7 +22,7 @@ public final class FuzzedRandom implements RandomGenerator {
         return data.remainingBytes() > 0 && steps++ < MOST_STEPS;
     }
 
-    /** Another number each time when the input is used up: who looks for one that is not taken finds it. */
+    /** Another number each time when the input is used up: a search for an unused one terminates. */
     @Override
     public long nextLong() {
         return data.remainingBytes() > 0 ? data.consumeLong() : ++beyond;

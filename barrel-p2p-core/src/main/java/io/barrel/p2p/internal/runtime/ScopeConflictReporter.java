@@ -39,7 +39,7 @@ final class ScopeConflictReporter implements Capability {
 
     private void warn(Kind kind, String name, NameSharing sharing) {
         if (name.isEmpty()) {
-            // The election of the coordinator of locks, which applications share without harm.
+            // The election of the coordinator of locks, which applications can safely share.
             return;
         }
         if (kind == Kind.LOCK) {

@@ -34,7 +34,7 @@ final class Exporter {
         this.to = to;
     }
 
-    /** Exports what a node holds, by part and key. */
+    /** Exports what a node holds, by state and key. */
     void export(BackupPort node) {
         List<SnapshotCommand> snapshots = formats.stream()
                 .map(format -> new SnapshotCommand(format.stateName(), removals))
@@ -76,7 +76,7 @@ final class Exporter {
 
     private void export(String part, ReplicaEntry entry) {
         if (entry.key().isEmpty()) {
-            // A note of the part about itself.
+            // Metadata of the replicated state itself.
             return;
         }
         JsonLine line = null;

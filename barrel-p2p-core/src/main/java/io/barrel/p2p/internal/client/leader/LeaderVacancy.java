@@ -23,7 +23,7 @@ final class LeaderVacancy {
     /**
      * Begins without a leader.
      *
-     * @param cause says why nobody leads, and what to do
+     * @param cause explains why nobody leads, and what to do
      */
     LeaderVacancy(Claims claims, Supplier<String> cause) {
         this.claims = claims;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param scope that of the node
  * @param elections elect the node that decides for a name
  * @param messaging carries requests and copies of records
- * @param roster tells whether a node is alive
+ * @param roster reports whether a node is alive
  * @param neighbours the peers in the active view
  * @param conflicts collects the names that another application uses too
  * @param notRunning logs a warning once

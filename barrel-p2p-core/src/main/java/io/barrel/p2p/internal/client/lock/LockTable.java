@@ -32,7 +32,7 @@ final class LockTable {
 
         private LockRecord record;
 
-        /** By the monotonic clock; null if only the wall clock tells. */
+        /** By the monotonic clock; null if it is known only by the wall clock. */
         private @Nullable Long deadline;
 
         /** What the replica had last; null if nothing. */
@@ -63,7 +63,7 @@ final class LockTable {
             return remaining() > 0;
         }
 
-        /** Whether the lock may be held, and only the wall clock, which may differ from the writer's, tells. */
+        /** Whether the lock may be held, judging only by the wall clock, which may differ from the writer's. */
         boolean isUntimed() {
             return deadline == null && record.until() + LockRecord.SKEW_MILLIS > context.wallMillis();
         }

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.client.lock.LockRecord.Run;
  * takes the times from its own clock, as its scheduler does, so that a tick has the same time on all nodes even if their
  * clocks differ. Times are in milliseconds since 1970.
  *
- * @param task tells the tasks that share a lock apart
+ * @param task distinguishes the tasks that share a lock
  * @param at when the scheduler asked
  * @param since a run after this time belongs to this tick; 0 if this node knows no previous call
  * @param interval the time since the previous call; 0 if there was none

@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
  */
 final class PeerOutputStream extends OutputStream {
 
-    /** The most bytes of one write, and those after which it waits for them. */
+    /** The maximum bytes of one write, and the bytes in flight at which a write blocks. */
     private static final int MOST = 256 << 10;
 
-    /** For how many bytes a write counts at least, so that there are not too many small ones under way. */
+    /** The minimum bytes that a write counts for, so that not too many small ones are in flight. */
     private static final int LEAST = 1 << 10;
 
     private final StreamChannel channel;
@@ -29,7 +29,7 @@ final class PeerOutputStream extends OutputStream {
     /** Whether a write was interrupted, so that bytes are missing. */
     private boolean incomplete;
 
-    /** Whether a write failed after a part of it was sent. Who repeats it sends that part twice. */
+    /** Whether a write failed after a part of it was sent. A retry sends that part twice. */
     private boolean torn;
 
     PeerOutputStream(StreamChannel channel) {

@@ -43,7 +43,7 @@ public record DialFailure(Kind kind, @Nullable AuthFailure authentication, Strin
         UNREACHABLE,
         /** The authentication failed. */
         AUTHENTICATION,
-        /** The transport is closing or has no room for a further dial. */
+        /** The transport is closing or has no capacity for a further dial. */
         REFUSED
     }
 }

@@ -97,7 +97,7 @@ public interface Link {
     long silenceMillis();
 
     /**
-     * Says goodbye on the control stream, closes when the peer has acknowledged it or after 500 ms.
+     * Sends a goodbye on the control stream, closes when the peer has acknowledged it or after 500 ms.
      * {@link TransportListener#linkDown} follows.
      */
     void close(CloseReason reason);

@@ -12,7 +12,7 @@ public record LinkEnd(By by, CloseReason reason) {
     public enum By {
         /** This node. */
         US,
-        /** The peer said goodbye or closed the connection. */
+        /** The peer sent a goodbye or closed the connection. */
         PEER,
         /** Nobody: idle timeout, or a connection error. */
         LOST

@@ -53,7 +53,7 @@ public interface Transport extends AutoCloseable {
     TransportStatistics statistics();
 
     /**
-     * Says goodbye on every link with the reason, waits for acknowledgements for at most {@code graceMillis}, then closes
+     * Sends a goodbye with the reason on every link, awaits acknowledgements for at most {@code graceMillis}, then closes
      * the socket and the loop. Any thread but the loop; returns when the socket is closed; idempotent.
      */
     void close(CloseReason reason, long graceMillis);

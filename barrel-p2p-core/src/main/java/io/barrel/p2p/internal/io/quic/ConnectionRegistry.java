@@ -189,7 +189,7 @@ final class ConnectionRegistry {
         }
     }
 
-    /** Says goodbye on every link and drops what is pending; runs the task, at once or later, when no link is left. */
+    /** Sends a goodbye on every link, drops what is pending; runs the task, at once or later, when no link is left. */
     void closeAll(CloseReason reason, Runnable task) {
         closing = true;
         onAllClosed = task;

@@ -272,7 +272,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Says goodbye if this is a link, else closes. */
+    /** Sends a goodbye if this is a link, else closes. */
     void closeGracefully(CloseReason reason) {
         if (link != null) {
             link.close(reason);

@@ -59,9 +59,9 @@ final class QuicLink implements Link, FrameReader.Receiver {
     private enum State {
         /** Frames go both ways. */
         UP,
-        /** This node has said goodbye; frames of the peer are still accepted. */
+        /** This node has sent a goodbye; frames of the peer are still accepted. */
         LEAVING,
-        /** The peer has said goodbye: all its frames have arrived, and this node sends none. */
+        /** The peer has sent a goodbye: all its frames have arrived, and this node sends none. */
         LEFT
     }
 
@@ -379,7 +379,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
     }
 
     /**
-     * The connection has ended. If this node had said goodbye, that is reported as the end, whatever closed the
+     * The connection has ended. If this node had sent a goodbye, that is reported as the end, whatever closed the
      * connection.
      */
     void ended(LinkEnd end) {

@@ -15,7 +15,7 @@ final class RowReader {
     private final BiConsumer<String, ReplicaEntry> visitor;
     private boolean damaged;
 
-    /** @param visitor takes the part and the entry of each row */
+    /** @param visitor takes the state name and the entry of each row */
     RowReader(SqliteDatabase database, BiConsumer<String, ReplicaEntry> visitor) {
         this.database = database;
         this.visitor = visitor;
@@ -24,7 +24,7 @@ final class RowReader {
     /**
      * Reads the archived entries, and then the others.
      *
-     * @param sorted whether each table is read by part and key, if the file is sound; that takes more seeks
+     * @param sorted whether each table is read by state and key, if the file is sound; that takes more seeks
      * @throws SQLException for a failure that is not damage
      */
     void read(boolean sorted) throws SQLException {

@@ -191,7 +191,7 @@ public final class SqliteStore implements EntryStore {
 
     /**
      * Writes what could be read into another file at once, because the node may still fail to start, and finds only
-     * that file the next time. Entries without a key are left out: parts note there what holds for all of their entries.
+     * that file the next time. Entries without a key are left out: states keep metadata on all of their entries there.
      */
     private void rewrite(LoadedRows rows) {
         if (rows.size() > 0) {

@@ -42,10 +42,10 @@ public final class StoreFiles {
     }
 
     /**
-     * Reads the entries of a file, one at a time: the archived ones, then the others, each by part and key unless the
+     * Reads the entries of a file, one at a time: the archived ones, then the others, each by state and key unless the
      * file is damaged.
      *
-     * @param visitor takes the part and the entry
+     * @param visitor takes the state name and the entry
      * @return false if the file is damaged, so that entries may be missing
      * @throws IOException if it cannot be read now, or has the format of a later version
      */
@@ -82,7 +82,7 @@ public final class StoreFiles {
         }
     }
 
-    /** Says why a file in the store's directory could not be written. */
+    /** Explains why a file in the store's directory could not be written. */
     public static StoreException failure(Path file, Exception cause) {
         String problem = file + " cannot be written: ";
         if (isFull(cause, file)) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entries that a store had at the start.
  *
- * @param entries the entries of each part
+ * @param entries the entries of each replicated state
  * @param damaged the new name of the file if it was damaged: then entries may be missing, and all must be written
  *     again; null if it was not
  */

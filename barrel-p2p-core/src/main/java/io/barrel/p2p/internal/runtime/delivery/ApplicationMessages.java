@@ -76,7 +76,7 @@ public final class ApplicationMessages implements MessagingPort {
         this.dispatcher = new HandlerDispatcher(parts, input -> requests.post(() -> feed(input)), loop);
     }
 
-    /** The payload is copied once the limit has room for it. */
+    /** The payload is copied once the limit has capacity for it. */
     @Override
     public CompletableFuture<ByteBuffer> submit(
             NodeId to,

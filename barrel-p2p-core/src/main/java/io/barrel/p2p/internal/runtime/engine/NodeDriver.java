@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives the machines and the link table of a node: tells them of links and timers, and carries out their effects. On the loop. */
+/** Drives a node's machines and link table: feeds them link and timer events, and applies their effects. On the loop. */
 final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, ProtocolOutput>, LinkTable.Owner {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");

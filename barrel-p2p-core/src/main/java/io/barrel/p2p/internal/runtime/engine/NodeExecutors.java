@@ -44,10 +44,10 @@ public final class NodeExecutors {
     /** Jobs that may wait for a thread: none does but for a moment. */
     private static final int JOB_TASKS = 1_024;
 
-    /** Tasks that tell caches of evictions: there is one at a time. */
+    /** Tasks that notify caches of evictions: there is one at a time. */
     private static final int CACHE_TASKS = 4;
 
-    /** Streams that may wait for a thread: most nodes have no room for so many. */
+    /** Streams that may wait for a thread: most nodes have no capacity for so many. */
     private static final int STREAM_TASKS = 65_536;
 
     /** Conversations that may wait for a thread: each has one task, or one for each message if its handler takes them in any order. */
@@ -82,7 +82,7 @@ public final class NodeExecutors {
     /** Runs jobs and handlers of reminders. */
     public final ExecutorService jobs;
 
-    /** Tells caches what other nodes evict. */
+    /** Notifies caches of what other nodes evict. */
     public final ExecutorService caches;
 
     /** Runs handlers of streams. */

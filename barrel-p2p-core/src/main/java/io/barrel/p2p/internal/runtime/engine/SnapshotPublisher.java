@@ -109,7 +109,7 @@ final class SnapshotPublisher {
     /** As {@link #publishViews}, if neither views nor links have changed. */
     void publishEvents() {
         if (machine.roster().view().count(MemberStatus.LEFT) != left) {
-            // One of them may be a peer whose link ended before it could say that it leaves.
+            // One of them may be a peer whose link ended before it could announce that it leaves.
             publishViews();
         } else {
             publish();

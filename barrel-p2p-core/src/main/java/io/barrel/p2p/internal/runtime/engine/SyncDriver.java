@@ -130,7 +130,7 @@ final class SyncDriver {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the part is told of the result
+    @SuppressWarnings("FutureReturnValueIgnored") // the result is fed back to the replicated state
     private void apply(String part, SyncOutput output) {
         if (output instanceof SyncOutput.AwaitDisk request) {
             store.stored(part).whenComplete((done, failure) -> {

@@ -5,7 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** An executor that runs a task when told to, and may refuse. */
+/** An executor that runs a task on demand, and may refuse. */
 final class ManualTasks implements Executor {
 
     final Queue<Runnable> waiting = new ArrayDeque<>();

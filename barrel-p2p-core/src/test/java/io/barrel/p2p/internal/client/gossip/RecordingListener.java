@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.protocol.plumtree.PlumtreeFixture;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a listener was told, in order. */
+/** Records the calls of a listener, in order. */
 final class RecordingListener implements GossipListener {
 
     final List<String> told = new ArrayList<>();

@@ -15,7 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What listeners to a leadership are told over starts and stops of their node. */
+/** The notifications of leadership listeners across starts and stops of their node. */
 class LeaderElectionClientTests {
 
     private final Claims claims = new Claims(() -> Optional.empty());

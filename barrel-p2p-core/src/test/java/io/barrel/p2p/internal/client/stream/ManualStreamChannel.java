@@ -23,7 +23,7 @@ public final class ManualStreamChannel implements StreamChannel {
         return call;
     }
 
-    /** There is room for all that was written, and for what is written because of that. */
+    /** There is capacity for all that was written, and for what is written because of that. */
     public void takeAll() {
         for (int i = 0; i < writes.size(); i++) {
             writes.get(i).complete(null);

@@ -18,7 +18,7 @@ class AddressSelectorTests {
     private final AddressSelector choice = new AddressSelector();
     private String advertised = "127.0.0.1";
 
-    /** One look, as the node has one every few seconds. */
+    /** One scan, as the node runs one every few seconds. */
     private String look() {
         choice.check(advertised, LocalAddresses.of(cards, routes)).ifPresent(host -> advertised = host);
         return advertised;

@@ -38,7 +38,7 @@ class ReachabilityCheckTests {
         return NodeId.of(name + "@test");
     }
 
-    /** What becomes of it in a while, without the looks at which nothing happened. */
+    /** What becomes of it in a while, without the checks at which nothing happened. */
     private List<Step> steps() {
         List<Step> steps = new ArrayList<>();
         for (int look = 0; look < 30; look++) {

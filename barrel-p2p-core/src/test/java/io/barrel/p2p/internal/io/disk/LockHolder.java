@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Another process that takes the lock of a file if it can, says whether it could, and stays until it is killed. */
+/** Another process that takes the lock of a file if it can, prints whether it could, and stays until it is killed. */
 final class LockHolder {
 
     private static final String HELD = "held";

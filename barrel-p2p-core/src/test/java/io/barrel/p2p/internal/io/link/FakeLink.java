@@ -30,7 +30,7 @@ public final class FakeLink implements Link {
 
     boolean watched;
 
-    /** How long ago its peer was heard. */
+    /** How long ago something was last received from its peer. */
     public LongSupplier silence = () -> 0;
 
     /** What waits on each of its lanes. */
@@ -45,7 +45,7 @@ public final class FakeLink implements Link {
     /** Why it does not move to another port; null if it does. */
     public @Nullable MigrationException stuck;
 
-    /** Whether its connection has ended, of which its owner was not told yet. */
+    /** Whether its connection has ended, of which its owner was not notified yet. */
     public boolean broken;
 
     private @Nullable Route route;

@@ -447,7 +447,7 @@ class LinkTableTests {
         return new Frame(protocol, ByteBuffer.allocate(1));
     }
 
-    /** What the table told its node, in order. */
+    /** What the table reported to its node, in order. */
     private static final class RecordingOwner implements LinkTable.Owner {
 
         private final List<String> lines = new ArrayList<>();

@@ -155,7 +155,7 @@ class StallDetectorTests {
     @Test
     void peerThatIsStoppedIsNotAbandoned() {
         linkThatWorked();
-        // What was on its way when it stopped is still heard.
+        // What was in flight when it stopped is still received.
         ticks(1, true, true, true, 0);
         ticks(100, true, false, false, 0);
         assertThat(advice).doesNotContain(Action.REPLACE);

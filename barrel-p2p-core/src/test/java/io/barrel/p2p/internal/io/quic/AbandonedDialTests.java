@@ -21,8 +21,8 @@ class AbandonedDialTests {
     private static final int BUSY_THREADS = 4 * Runtime.getRuntime().availableProcessors();
 
     /**
-     * The wrong moment is when the QUIC handshake ends, of which a starved machine has many: the codec may then send for ever, or say
-     * goodbye in a way that the peer cannot read. That one would wait for a word until its time is up, and tell of a failed
+     * The wrong moment is when the QUIC handshake ends, of which a starved machine has many: the codec may then send forever, or send
+     * a goodbye that the peer cannot read. The peer would wait for a message until its timeout, and report a failed
      * authentication.
      */
     @Test
@@ -33,7 +33,7 @@ class AbandonedDialTests {
         TransportTestNode server =
                 TransportTestNode.named("server").handshakeTimeout(HANDSHAKE).start();
         TransportTestNode client =
-                TransportTestNode.start("client"); // closed only if it lives: a loop that hangs cannot be closed
+                TransportTestNode.start("client"); // closed only if it responds: a loop that hangs cannot be closed
         try {
             for (int dial = 0; dial < DIALS; dial++) {
                 long bound = 1L + random.nextInt(LONGEST_BOUND);

@@ -136,7 +136,7 @@ final class AttackFixture implements AutoCloseable {
                             .functionCounter()
                             .count())
                     .isGreaterThanOrEqualTo((double) atLeast);
-            // Clocks that differ are told of for all peers together.
+            // Clock skew is reported for all peers together.
             if (reason != AuthFailure.TIMESTAMP_SKEW) {
                 assertThat(warnings()).anyMatch(line -> line.contains("reason=" + reason.word()));
             }

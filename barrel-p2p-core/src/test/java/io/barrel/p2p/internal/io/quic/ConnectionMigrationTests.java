@@ -73,7 +73,7 @@ class ConnectionMigrationTests {
         return node.onLoop(link::path).orElseThrow().localPort();
     }
 
-    /** From which port a node hears its peer. */
+    /** From which port a node receives its peer's packets. */
     private static int seenPort(TransportTestNode node, Link link) {
         return node.onLoop(link::path)
                 .flatMap(path -> path.address().map(PeerAddress::port))
@@ -175,7 +175,7 @@ class ConnectionMigrationTests {
         return outcome;
     }
 
-    /** The peer does hear this node there. */
+    /** The peer does receive this node's packets there. */
     @Test
     void linkFallsBackIfNothingIsReceivedAtTheNewPort() {
         Link link = a.link(b);

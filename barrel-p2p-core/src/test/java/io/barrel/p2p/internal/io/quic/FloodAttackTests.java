@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Packets of those who are not who they say, or never go on: what they cost, and what they make the node keep. */
+/** Packets of senders that are spoofed, or never continue: what they cost, and what they make the node keep. */
 @Tag("long")
 class FloodAttackTests {
 
@@ -120,7 +120,7 @@ class FloodAttackTests {
         }
         eventually().until(() -> {
             assertThat(siege.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(MAX_PENDING);
-            // On a busy machine the first may have been shed before the node had heard enough of them to time them out.
+            // On a busy machine the first may have been shed before the node had received enough to time them out.
             halfOpen.add(siege.dial(attacker));
             return siege.count("transport.handshakes.shed") > shed
                     && siege.refusals().getOrDefault(AuthFailure.HANDSHAKE_TIMEOUT, 0L) >= MAX_PENDING;

@@ -32,7 +32,7 @@ final class HostileMember {
         eventually().until(() -> handshake.isEstablished() && siege.isLinked(name));
     }
 
-    /** Says bytes on the control stream, be they frames or not. */
+    /** Sends bytes on the control stream, be they frames or not. */
     void send(byte[] bytes) {
         RawConnection.write(handshake.control(), bytes);
     }
@@ -41,7 +41,7 @@ final class HostileMember {
         send(bytes(frame));
     }
 
-    /** Says bytes on a data stream. */
+    /** Sends bytes on a data stream. */
     void send(int lane, byte[] bytes) {
         RawConnection.write(
                 lanes.computeIfAbsent(

@@ -154,7 +154,7 @@ class HostilePeerTests {
             }
             await().until(() -> b.ends.size() == 1);
             a.run(() -> link.send(new Frame(Protocols.MEMBERSHIP, ByteBuffer.allocate(1))));
-            // Told so, or left alone if the packet did not fit into the full socket either.
+            // Notified of that, or left alone if the packet did not fit into the full socket either.
             assertThat(b.ends)
                     .containsAnyOf(
                             new LinkEnd(LinkEnd.By.PEER, CloseReason.OVERFLOW),
@@ -306,7 +306,7 @@ class HostilePeerTests {
                 .orElse(null);
     }
 
-    /** Hears nothing, not even errors. */
+    /** Ignores all input, not even errors. */
     private static final class NonReading extends ChannelInboundHandlerAdapter {
 
         @Override

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Lengths that are too large, at each place where a peer tells one. Little or nothing of what is announced is ever sent: that the
+ * Lengths that are too large, at each place where a peer sends one. Little or nothing of what is announced is ever sent: that the
  * connection ends all the same shows that the length alone was enough, and nothing waited for the rest.
  */
 @Tag("long")
@@ -32,7 +32,7 @@ class LengthAttackTests {
 
     private static final int SESSION = 9;
 
-    /** Field 1 of a Protocol Buffers message, said to be of 2^31 - 1 bytes. */
+    /** Field 1 of a Protocol Buffers message, declared to have 2^31 - 1 bytes. */
     private static final byte[] HUGE_FIELD = {0x0A, -1, -1, -1, -1, 7};
 
     private static LoadAttackFixture siege;
@@ -52,7 +52,7 @@ class LengthAttackTests {
         siege.close();
     }
 
-    /** One byte more than the type may have, and as many as the prefix can say. */
+    /** One byte more than the type may have, and as many as the prefix can encode. */
     @ParameterizedTest
     @CsvSource({
         "1, 1025",

@@ -36,7 +36,7 @@ final class LoadAttackFixture implements AutoCloseable {
     /** For a handshake, where many must end because they take too long. */
     private static final Duration SHORT = Duration.ofSeconds(1);
 
-    /** For a handshake of which a thread may stand still for a while. */
+    /** For a handshake of which a thread may be paused for a while. */
     private static final Duration AMPLE = Duration.ofSeconds(5);
 
     static final Duration PATIENCE = AttackFixture.PATIENCE;
@@ -141,7 +141,7 @@ final class LoadAttackFixture implements AutoCloseable {
                 .anyMatch(connection -> connection.peer().equals(name));
     }
 
-    /** The names of strangers that are pinned: those who proved their key and the cookie, each its own. */
+    /** The names of unknown peers that are pinned: those who proved their key and the cookie, each its own. */
     String[] pinsOfStrangers() {
         return node.p2p.trustStore().pins().stream()
                 .map(pin -> pin.node().name())

@@ -13,7 +13,7 @@ final class LoopCost {
 
     private static final Path EVIDENCE = Path.of("target", "attacks.csv");
 
-    /** Bytes that may be on their way: the socket's buffer has room for them. */
+    /** Bytes that may be in flight: the socket's buffer has capacity for them. */
     private static final long AHEAD = 64 << 10;
 
     private static final long GIVE_UP_NANOS = 500_000_000;
@@ -47,7 +47,7 @@ final class LoopCost {
         long deadline = System.nanoTime() + GIVE_UP_NANOS;
         for (long missing = missing(sent); missing > ahead; missing = missing(sent)) {
             if (System.nanoTime() > deadline) {
-                // The kernel had no room for them.
+                // The kernel had no buffer space for them.
                 lost += missing;
                 return;
             }

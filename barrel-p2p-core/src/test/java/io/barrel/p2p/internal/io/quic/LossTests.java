@@ -138,7 +138,7 @@ class LossTests {
     /** Loses what the first connection sends to the server, however often it sends it. */
     private static final class FirstConnection implements UdpRelay.Loss {
 
-        /** RFC 9000, section 17.2: where a long header tells how many bytes of connection ID follow. */
+        /** RFC 9000, section 17.2: where a long header states how many bytes of connection ID follow. */
         private static final int ID_LENGTH = 5;
 
         private @Nullable ByteBuffer first;

@@ -80,7 +80,7 @@ class MemberAttackTests {
         events.clear();
     }
 
-    /** ALIVE, LEFT, SUSPECT and DEAD of the friend: the first two it alone may say, the others are said to be the node's word. */
+    /** ALIVE, LEFT, SUSPECT and DEAD of the friend: only it may send the first two, the others claim to come from the node. */
     @ParameterizedTest
     @CsvSource({"0, 900, ", "3, 0, ", "1, 0, victim@test", "2, 0, victim@test"})
     void newsOfAMemberInTheNameOfAnotherIsRefused(int rank, int refutation, @Nullable String accuser) {
@@ -93,7 +93,7 @@ class MemberAttackTests {
         siege.assertUnharmed("mallory");
     }
 
-    /** That is what any member may say, and the accused answers. */
+    /** Any member may send that, and the accused refutes it. */
     @ParameterizedTest
     @CsvSource({"1", "2"})
     void accusationOfALivingMemberIsAnsweredAndNobodyDies(int rank) {
@@ -127,7 +127,7 @@ class MemberAttackTests {
         assertAllAlive();
         try (Subscription offer = siege.node.p2p.services().register("after", Map.of(), ECHO)) {
             assertThat(offer).isNotNull();
-            // A poisoned clock would stamp this service so far ahead that the friend refused it.
+            // A poisoned clock would timestamp this service so far ahead that the friend refused it.
             eventually().until(() -> siege.peer.p2p.services().services().contains("after"));
         }
         assertThat(HybridClock.millis(member(siege.node.name).incarnation()))

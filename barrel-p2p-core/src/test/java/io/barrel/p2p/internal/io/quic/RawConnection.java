@@ -33,7 +33,7 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
     private static final int PREAMBLE = 1 + QuicConnection.AUTH_TAG.length();
     private static final int FAIL = 5;
 
-    /** More than any handshake says; what follows are lanes. */
+    /** More than any handshake sends; what follows are lanes. */
     private static final int MOST_HEARD = 16 << 10;
 
     private final EventLoop loop;
@@ -95,7 +95,7 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
         });
     }
 
-    /** Says something on the authentication stream, which the first call opens. */
+    /** Sends bytes on the authentication stream, which the first call opens. */
     void send(byte[] bytes) {
         whenUp(channel -> {
             if (authentication == null) {
@@ -129,7 +129,7 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
         return closeCode;
     }
 
-    /** What the other end said on its authentication stream, tag excluded. */
+    /** What the other end sent on its authentication stream, tag excluded. */
     byte[] receivedMessages() {
         return heard;
     }
@@ -205,7 +205,7 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Hears nothing, not even errors. */
+    /** Ignores all input, not even errors. */
     private static final class NonReading extends ChannelInboundHandlerAdapter {
 
         @Override

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The real handshake machine as a client over a raw connection, with any clock; its messages are recorded. */
 final class RawHandshake {
 
-    /** What it said, one element for each time it spoke. */
+    /** What it sent, one element for each send. */
     final List<byte[]> said = new CopyOnWriteArrayList<>();
 
     private final RawConnection connection;
@@ -33,13 +33,13 @@ final class RawHandshake {
     /**
      * Starts when the connection is up.
      *
-     * @param speaks how many times it speaks before it falls silent, the opening of the control stream included
+     * @param speaks how many times it sends before it falls silent, the opening of the control stream included
      */
     RawHandshake(RawConnection connection, Handshake.Factory handshakes, LongSupplier clock, int speaks) {
         this(connection, handshakes, clock, speaks, connection::send);
     }
 
-    /** Starts when the connection is up, and leaves it to {@code mouth} how what it says gets to the other end. */
+    /** Starts when the connection is up, and leaves it to {@code mouth} how its output gets to the other end. */
     RawHandshake(
             RawConnection connection,
             Handshake.Factory handshakes,

@@ -107,7 +107,7 @@ class RelayAttackTests {
         LocalNode node = scene.node("a");
         RawPeer attacker = scene.attacker();
         RawConnection first = attacker.dial(AttackFixture.address(node));
-        // HELLO with CHALLENGE, then RESPONSE: the node has accepted the signature when it says OK.
+        // HELLO with CHALLENGE, then RESPONSE: the node has accepted the signature when it sends OK.
         RawHandshake genuine = new RawHandshake(first, scene.handshakes("mallory"), System::currentTimeMillis, 2);
         int helloChallengeResponse = 2 + 1 + 1 + 2 + 6 + 32 + 2 + 41 + 2 + 65;
         await().atMost(AttackFixture.PATIENCE).until(() -> first.receivedMessages().length > helloChallengeResponse);

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the node's authenticator with a handshake that has the shape of the real one: the client says its name
+ * Stands in for the node's authenticator with a handshake shaped like the real one: the client sends its name
  * once both certificates are known; the server answers with its own after admitting and pinning; the client admits and
  * pins too, and opens the control stream.
  */
@@ -43,7 +43,7 @@ class ScriptedAuthenticator implements Authenticator {
     /** What every peer is able to do. */
     volatile List<String> capabilities = List.of(Link.MIGRATION);
 
-    /** Whether handshakes say nothing at all. */
+    /** Whether handshakes send nothing at all. */
     volatile boolean silent;
 
     /** Whether a client claims to be done before it has begun. */

@@ -131,7 +131,7 @@ class SlowAttackTests {
         slow.add(connection);
     }
 
-    /** Says one byte after the other. */
+    /** Sends one byte at a time. */
     private static final class Drip {
 
         private final List<Byte> bytes = new ArrayList<>();

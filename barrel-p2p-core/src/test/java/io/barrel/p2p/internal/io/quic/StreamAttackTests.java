@@ -125,7 +125,7 @@ class StreamAttackTests {
         return siege.count("messages", "type", "unknown", "outcome", "ignored");
     }
 
-    /** Opens a stream and says the first bytes of a tag. */
+    /** Opens a stream and sends the first bytes of a tag. */
     private static void drip(RawConnection connection, QuicStreamType type) {
         RawConnection.write(connection.open(type, ""), new byte[] {15, 'b'});
     }

@@ -14,7 +14,7 @@ class TimeBoundedRecvAllocatorTests {
     private final RecvByteBufAllocator.ExtendedHandle reads =
             (RecvByteBufAllocator.ExtendedHandle) new TimeBoundedRecvAllocator(1_200, now::get).newHandle();
 
-    /** Reads packets that take so long each until the turn ends; returns how many. */
+    /** Reads packets that take so long each until the read loop ends; returns how many. */
     private int turn(long nanosEach) {
         reads.reset(socket.config());
         int packets = 0;

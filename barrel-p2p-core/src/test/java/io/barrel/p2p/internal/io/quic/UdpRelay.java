@@ -23,7 +23,7 @@ final class UdpRelay implements AutoCloseable {
     interface Loss {
         boolean drops(boolean toServer, int number);
 
-        /** The same for a rule that looks at what is sent to the server. */
+        /** The same for a rule that inspects what is sent to the server. */
         default boolean drops(boolean toServer, int number, byte[] datagram) {
             return drops(toServer, number);
         }

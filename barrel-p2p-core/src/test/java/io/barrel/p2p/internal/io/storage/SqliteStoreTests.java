@@ -238,7 +238,7 @@ class SqliteStoreTests {
         assertThat(read().entries().get(PART)).hasSize(2);
     }
 
-    /** Somebody may delete it to make room on a full disk. */
+    /** Somebody may delete it to free space on a full disk. */
     @Test
     void fileThatIsDeletedWhileItCannotBeWrittenIsNoticedToo() throws IOException {
         SqliteStore store = store();
@@ -294,7 +294,7 @@ class SqliteStoreTests {
     }
 
     /**
-     * SQLite reads its log up to the damage and does not tell. What it gives is what the disk had earlier, as a whole,
+     * SQLite silently reads its log up to the damage. What it gives is what the disk had earlier, as a whole,
      * so the node is like one that was off since then.
      */
     @Test

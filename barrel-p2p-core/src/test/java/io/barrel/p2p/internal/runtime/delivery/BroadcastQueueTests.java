@@ -43,7 +43,7 @@ class BroadcastQueueTests {
         threads.runAll();
     }
 
-    /** Runs what it is told when the test says so. */
+    /** Runs submitted tasks when the test triggers them. */
     private static final class TestLoop implements Loop {
 
         private final Deque<Runnable> tasks = new ArrayDeque<>();

@@ -37,7 +37,7 @@ class LinkPathQueryTests {
         return link;
     }
 
-    /** Asks for all paths, and notes which links the node has looked at. */
+    /** Requests all paths, and records which links the node has queried. */
     private CompletableFuture<List<PeerPath>> all() {
         return paths.find(peer -> {
             asked.add(peer);

@@ -245,7 +245,7 @@ class LinkRenewalTests {
         assertThat(dialled()).containsExactly(A);
     }
 
-    /** Remembers what it is told. */
+    /** Records its callbacks. */
     private final class Owner implements LinkTable.Owner {
 
         @Override
