@@ -3,7 +3,7 @@ package io.barrel.p2p.flag;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Names that any node may raise or lower, and every node knows. What was said last holds. Any thread. */
+/** Names that any node may raise or lower, replicated to every node. The last write wins. Any thread. */
 public interface Flags {
 
     /**

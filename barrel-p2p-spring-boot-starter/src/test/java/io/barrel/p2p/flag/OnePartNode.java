@@ -45,7 +45,7 @@ public final class OnePartNode implements StateGateway, Effects<ReplicaEnvelope,
                 this);
     }
 
-    /** Has each hear what the other says. */
+    /** Delivers each node's broadcasts to the other. */
     void link(OnePartNode other) {
         others.add(other);
         other.others.add(this);

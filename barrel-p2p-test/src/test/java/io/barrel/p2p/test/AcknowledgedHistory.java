@@ -46,7 +46,7 @@ final class AcknowledgedHistory {
         destroyed.add(disk);
     }
 
-    /** A change is about to be asked for: a removal, or a write of a new value. */
+    /** A change is about to be requested: a removal, or a write of a new value. */
     RecordedChange request(EntryName key, boolean removal, DiskHistory origin) {
         RecordedChange change = new RecordedChange(key, removal ? null : "v" + changes.size(), origin);
         changes.add(change);
@@ -60,7 +60,7 @@ final class AcknowledgedHistory {
         return change;
     }
 
-    /** An acknowledgement says that the change is on the disk of its node, whether the node wrote anything or not. */
+    /** An acknowledgement means that the change is on the disk of its node, whether the node wrote anything or not. */
     void acknowledge(RecordedChange change) {
         change.acknowledged = true;
         change.origin.got(change.key, change.madeAt);
@@ -133,7 +133,7 @@ final class AcknowledgedHistory {
         }
     }
 
-    /** Whether a node was asked to change a key, which may not be on its disk yet. */
+    /** Whether a node had a request to change a key, which may not be on its disk yet. */
     private boolean wasRequested(DiskHistory disk, EntryName key) {
         return byKey.getOrDefault(key, List.of()).stream().anyMatch(change -> change.origin == disk);
     }
@@ -153,12 +153,12 @@ final class AcknowledgedHistory {
     }
 
     /**
-     * Judges what a node reads.
+     * Verifies what a node reads.
      *
      * @param binding the changes that the node must know
      * @param now the time of the wall clocks
      * @param expiredBefore values whose time to live ended before this must be gone
-     * @param cameBack is told each key that has a removed value again, and may
+     * @param cameBack receives each key that has a removed value again, and may
      */
     List<Violation> check(
             Function<EntryName, @Nullable String> reads,

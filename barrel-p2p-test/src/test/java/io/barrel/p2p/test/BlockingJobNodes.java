@@ -84,7 +84,7 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
         cluster.protocols().listen(this);
     }
 
-    /** The application in the present life of a node. */
+    /** The application in the current incarnation of a node. */
     Application at(int node) {
         return applications.compute(
                 node, (key, known) -> known != null && known.isAlive() ? known : new Application(node));
@@ -217,7 +217,7 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
         }
     }
 
-    /** The clients of one life of a node. */
+    /** The clients of one incarnation of a node. */
     final class Application extends SimApplication {
 
         final SchedulesClient jobs = new SchedulesClient(() -> Optional.of(this), claims);

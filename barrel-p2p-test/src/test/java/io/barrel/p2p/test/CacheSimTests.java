@@ -140,7 +140,7 @@ class CacheSimTests {
         }
     }
 
-    /** Nodes read and write while the network splits, machines pause and restart, and messages are lost. */
+    /** Nodes read and write while the network partitions, machines pause and restart, and messages are lost. */
     @ParameterizedTest
     @ValueSource(ints = {0, 20, 40, 60, 80})
     void whenAllIsWellAgainNoCacheHasAnOutdatedValue(int from) {

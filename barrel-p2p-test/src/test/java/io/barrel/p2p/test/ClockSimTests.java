@@ -90,7 +90,7 @@ class ClockSimTests {
         cluster.settle(Duration.ofSeconds(seconds));
     }
 
-    /** Each says something that all are to know. */
+    /** Each node publishes state that must reach all nodes. */
     private void speak(String what) {
         for (int node : cluster.up()) {
             cluster.protocols().inject(node, new NodeInput.Execute(new ServiceCommand.Offer(what, Map.of())));
@@ -104,7 +104,7 @@ class ClockSimTests {
         }
     }
 
-    /** Everybody is a member everywhere, and so is what everybody said. */
+    /** Every node is in every roster, and what each published has reached all. */
     private void agree(String... spoken) {
         assertThat(cluster.connected()).isTrue();
         for (int node : cluster.up()) {

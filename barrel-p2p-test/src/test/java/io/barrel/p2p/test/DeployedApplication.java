@@ -75,7 +75,7 @@ final class DeployedApplication extends SimApplication {
         });
     }
 
-    /** Handles reminders, and tells each with the virtual time at which the node decided to fire it. */
+    /** Handles reminders, and reports each with the virtual time at which the node decided to fire it. */
     void handle(ObjLongConsumer<RecordedChange> fired) {
         reminders.handle(EntryName.REMINDERS, occurrence -> {
             RecordedChange change =
@@ -179,7 +179,7 @@ final class DeployedApplication extends SimApplication {
         });
     }
 
-    /** Whether the node says that it is synchronized. */
+    /** Whether the node reports that it is synchronized. */
     boolean isSynchronized() {
         return protocols.sync(node).phase() == SyncView.Phase.SYNCHRONIZED;
     }

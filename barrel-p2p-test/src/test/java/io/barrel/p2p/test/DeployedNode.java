@@ -29,13 +29,13 @@ final class DeployedNode {
 
     boolean leaving;
 
-    /** The peers of which it had not heard when it left, because a network partition had only just healed. */
+    /** The peers that it did not know of when it left, because a network partition had only just healed. */
     List<DeployedNode> strangers = List.of();
 
-    /** Whether it has said since its start that it is synchronized. */
+    /** Whether it has reported since its start that it is synchronized. */
     boolean ready;
 
-    /** What it must have when it first says so. */
+    /** What it must have when it first reports that. */
     Set<RecordedChange> expected = Set.of();
 
     /** The reminders that it must not fire, since it woke from a pause. */

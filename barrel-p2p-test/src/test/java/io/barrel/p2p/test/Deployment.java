@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * Simulated nodes with default settings, and what an operator, a platform and a network do to them. Each method that
- * takes time returns when it is done. {@link #finish} mends everything and judges by the {@link AcknowledgedHistory}.
+ * takes time returns when it is done. {@link #finish} heals all faults and verifies the {@link AcknowledgedHistory}.
  */
 final class Deployment implements SimProtocols.Listener {
 
@@ -240,7 +240,7 @@ final class Deployment implements SimProtocols.Listener {
         cluster.slow(node(node.index), Duration.ofMillis(millis));
     }
 
-    /** All nodes become each other's contacts, and those of foreign clusters that run are told to join. */
+    /** All nodes become each other's contacts, and those of foreign clusters that run are made to join. */
     void merge() {
         List<DeployedNode> foreign = nodes(node -> node.cluster != 0);
         if (foreign.isEmpty()) {

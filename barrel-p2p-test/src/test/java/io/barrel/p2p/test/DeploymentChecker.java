@@ -21,7 +21,7 @@ final class DeploymentChecker {
     private static final long RETENTION_MILLIS =
             ReplicaConfig.DEFAULT.tombstoneRetention().toMillis();
 
-    /** Retention is looked at when clocks jump, so it includes the time that a run simulates until the next jump. */
+    /** Retention is checked when clocks jump, so it includes the time that a run simulates until the next jump. */
     private static final long BETWEEN_JUMPS_MILLIS = 600_000;
 
     /** Long enough for the others to mark a node as dead. */
@@ -124,7 +124,7 @@ final class DeploymentChecker {
         }
     }
 
-    /** A node says for the first time since its start that it is synchronized. */
+    /** A node reports for the first time since its start that it is synchronized. */
     void ready(DeployedNode node) {
         check(node, node.expected::contains, 0).stream()
                 .limit(1)
@@ -157,7 +157,7 @@ final class DeploymentChecker {
                 node.peersAtPause.stream().noneMatch(peer -> peer.ready || lists(node, peer, MemberStatus::isPresent));
     }
 
-    /** After a long pause, a node must not fire the reminders that are over for all peers that it can ask. */
+    /** After a long pause, a node must not fire the reminders that are over for all peers that it can reach. */
     void resumes(DeployedNode node) {
         List<DeployedNode> peers = peers(node);
         healed();

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node that restarts is told by its peers what it published before, and takes that for what it is. */
+/** A restarted node receives its earlier publications from its peers, and recognizes them as such. */
 class EchoSimTests {
 
     private static final int NODES = 12;
@@ -49,7 +49,7 @@ class EchoSimTests {
         cluster.start(node(RESTARTED)).settle(Duration.ofMinutes(1));
 
         assertThat(refused).extracting(NodeOutput.Refused::refusal).containsOnly(Refusal.ECHO);
-        // Besides those, what it told of itself.
+        // Besides those, what it published about itself.
         assertThat(refused).hasSizeGreaterThanOrEqualTo(BROADCASTS);
         assertThat(deliveredAgain).isEmpty();
     }

@@ -47,12 +47,12 @@ class EventInvariants implements SimProtocols.Listener {
         return List.copyOf(violations);
     }
 
-    /** How often a node got a broadcast in this life. */
+    /** How often a node got a broadcast in this incarnation. */
     int received(int node, String text) {
         return received.getOrDefault(node, Map.of()).getOrDefault(text, 0);
     }
 
-    /** A node knows that of a member now: its events must have told it, but for how a member went that is gone. */
+    /** The node's current view of a member: its events must have reported it, except how a departed member left. */
     void expectReported(int node, Member member) {
         MemberStatus told = members.getOrDefault(node, Map.of()).get(member.node());
         boolean same =

@@ -89,7 +89,7 @@ class FullStackScenario extends FaultScenario {
         return cluster().isUp(index) && cluster().views(index).active().isEmpty();
     }
 
-    /** What a node offered and told ends with its life. */
+    /** What a node offered and published ends with its incarnation. */
     private void forgetStopped() {
         for (int index = 0; index < size(); index++) {
             if (!cluster().isUp(index)) {
@@ -205,7 +205,7 @@ class FullStackScenario extends FaultScenario {
         }
     }
 
-    /** Each says something now that all is well, and all hear it once. */
+    /** Now that the cluster is healthy, each node broadcasts, and all receive it once. */
     private void broadcasts(List<Integer> present, List<String> faults) {
         List<String> texts = present.stream().map(this::publish).toList();
         cluster().settle(Duration.ofSeconds(30));

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A member that is authenticated like the others, and lies: what it says is contained and counted. */
+/** A member that is authenticated like the others, and lies: what it sends is contained and counted. */
 @Tag("long")
 class HostileMemberTests {
 

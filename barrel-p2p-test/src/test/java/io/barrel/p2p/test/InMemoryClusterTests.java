@@ -111,7 +111,7 @@ class InMemoryClusterTests {
         }
     }
 
-    /** The nodes tell each other in their sessions that they know such frames. */
+    /** The nodes announce in their sessions that they support such frames. */
     @Test
     void messagesThatAreSentTogetherShareFrames() {
         try (InMemoryCluster cluster = cluster(2)) {
@@ -240,7 +240,7 @@ class InMemoryClusterTests {
             assertThat(cluster.now().minus(before)).isBetween(Duration.ofMillis(1_000), Duration.ofMillis(2_600));
             cluster.advance(Duration.ofMillis(1));
             assertThat(cluster.node(0).events()).contains(new PeerDown(name(2), DownReason.NODEDOWN));
-            // It has no words left: that it met its peer is all it ever said.
+            // It sends nothing more: its only event is that it met its peer.
             assertThat(cluster.node(1).events()).hasSize(3);
         }
     }
@@ -465,7 +465,7 @@ class InMemoryClusterTests {
         }
     }
 
-    /** With a seed of its own only where somebody asks for it: a build must not fail by bad luck. */
+    /** A different seed only on request: a build must not fail by bad luck. */
     private static InMemoryCluster cluster(int nodes) {
         return TestCluster.builder(nodes)
                 .seed(Long.getLong(ClusterBuilder.SEED_PROPERTY, 1))

@@ -29,8 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The applications of a simulated cluster that have one job: which occurrence ran where. A run takes virtual time. A node that is started again has the job
- * again when it is told.
+ * The applications of a simulated cluster that have one job: which occurrence ran where. A run takes virtual time. A
+ * node that is started again has the job again on request.
  */
 final class JobWorkload implements SimProtocols.Listener {
 
@@ -109,7 +109,7 @@ final class JobWorkload implements SimProtocols.Listener {
         return Objects.requireNonNull(applications.get(node), "an application");
     }
 
-    /** The nodes that said that nobody has the job. */
+    /** The nodes that reported that no node has the job. */
     List<Integer> unattended() {
         return unattended;
     }
@@ -169,7 +169,7 @@ final class JobWorkload implements SimProtocols.Listener {
         return missing;
     }
 
-    /** The application in one life of a node. What its thread for jobs says, it says when the run has taken its time. */
+    /** The application in one incarnation of a node. Its job thread reports only when the run has taken its time. */
     private final class Application extends SimApplication {
 
         final SchedulesClient client;

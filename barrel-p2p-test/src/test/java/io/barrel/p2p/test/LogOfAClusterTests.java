@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** What the log of one node tells of what happens to its cluster. */
+/** What one node logs about the events in its cluster. */
 class LogOfAClusterTests {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

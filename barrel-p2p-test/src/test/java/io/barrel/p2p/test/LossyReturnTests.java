@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Much is sent one way, and half of what the receiver says about it is lost. */
+/** Much is sent one way, and half of the receiver's feedback is lost. */
 @Tag("long")
 class LossyReturnTests {
 
@@ -29,7 +29,7 @@ class LossyReturnTests {
         cluster.close();
     }
 
-    /** A permission to send more that was lost must not make QUIC pause. */
+    /** A lost flow-control credit must not make QUIC pause. */
     @Test
     void messagesKeepArriving() {
         for (int i = 0; i < ADDRESSES; i++) {

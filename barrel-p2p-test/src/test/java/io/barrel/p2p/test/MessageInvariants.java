@@ -68,7 +68,7 @@ final class MessageInvariants implements SimMessages.Listener {
         }
     }
 
-    /** Of one life of the sender, whose texts begin with it. */
+    /** Of one incarnation of the sender, whose texts begin with it. */
     private static String conversation(NodeId from, int to, String address, String text) {
         return from + " " + to + " " + address + " " + text.substring(0, text.lastIndexOf(' '));
     }

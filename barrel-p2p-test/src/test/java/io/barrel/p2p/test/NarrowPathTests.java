@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes over a tunnel that drops what is too large for it and tells nobody, with a NAT before it. */
+/** Two nodes over a tunnel that drops what is too large for it and does so silently, with a NAT in front of it. */
 @Tag("long")
 class NarrowPathTests {
 

@@ -46,7 +46,7 @@ class QuicClusterTests {
             Duration.ofSeconds(1),
             Optimize.NONE);
 
-    /** No peer is taken for lost because a thread of it is paused for a while. */
+    /** No peer is declared lost because a thread of it is paused for a while. */
     static final LinkConfig PATIENT =
             LinkConfig.builder().idleTimeout(Duration.ofSeconds(5)).build();
 

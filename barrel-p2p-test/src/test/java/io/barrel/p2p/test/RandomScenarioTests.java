@@ -42,7 +42,7 @@ class RandomScenarioTests {
 
     private static final int STORE_SEEDS = 12;
 
-    /** Lives, services and edges of nodes whose clocks were corrected, each of which once stayed behind. */
+    /** Incarnations, services and edges of nodes whose clocks were corrected, each of which once stayed behind. */
     private static final long[] CLOCK_REGRESSIONS = {85, 1384, 2044, 2650, 3149};
 
     /** Farewells that were announced and never fetched; a node that forgot what it offered before it had joined. */
@@ -72,7 +72,7 @@ class RandomScenarioTests {
         play(seeds(SEEDS), FaultScenario::new);
     }
 
-    /** Rosters, services and maps are the same and right, each broadcast is heard once, and no event lied meanwhile. */
+    /** Rosters, services and maps are the same and right, each broadcast is delivered once, and no event was wrong meanwhile. */
     @Test
     void allNodesConvergeUnderRandomFaults() {
         play(seeds(WHOLE_SEEDS, WHOLE_REGRESSIONS), FullStackScenario::new);

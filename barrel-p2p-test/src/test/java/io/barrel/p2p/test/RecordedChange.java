@@ -15,7 +15,7 @@ final class RecordedChange {
     /** Unique in a run; null for a removal. */
     final @Nullable String value;
 
-    /** The disk of the node that was asked. */
+    /** The disk of the node that got the request. */
     final DiskHistory origin;
 
     /** How long it leaves its key with a value; null if no time ends it. */

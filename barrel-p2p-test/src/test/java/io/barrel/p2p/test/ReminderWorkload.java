@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * The applications of a simulated cluster that have reminders of one topic: which one came where. A handler takes virtual
- * time. A node that is started again has its application when it is told.
+ * The applications of a simulated cluster that have reminders of one topic: which one fired where. A handler takes
+ * virtual time. A node that is started again has its application on request.
  */
 public final class ReminderWorkload implements SimProtocols.Listener {
 
     static final String TOPIC = "topic";
 
-    /** By then, what a node was told is on its disk. */
+    /** By then, what a node was given is on its disk. */
     private static final Duration STORED = Duration.ofMillis(250);
 
     private final SimCluster cluster;
@@ -131,7 +131,7 @@ public final class ReminderWorkload implements SimProtocols.Listener {
         return missing;
     }
 
-    /** How many reminders were begun more than once, as when a node dies that is running. */
+    /** How many reminders were begun more than once, as when a node dies while it runs one. */
     public int begunTwice() {
         return duplicates().size();
     }
@@ -144,7 +144,7 @@ public final class ReminderWorkload implements SimProtocols.Listener {
         return doubles;
     }
 
-    /** The nodes that said that nobody handles the topic. */
+    /** The nodes that reported that no node handles the topic. */
     List<Integer> unattended() {
         return unattended;
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Every node sends numbered requests to every other one, as fast as they are answered, and every node looks whether
- * they come in order. Some are always in progress.
+ * Every node sends numbered requests to every other one, as fast as they are answered, and every node checks that they
+ * arrive in order. Some are always in progress.
  */
 final class RequestStream implements AutoCloseable {
 

@@ -43,7 +43,7 @@ class RevocationTests {
     private static final int THIEF = 4;
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** Identities depend on the seed alone, so that a first cluster tells whom a second is to honour. */
+    /** Identities depend on the seed alone, so that a first cluster reveals whom a second is to honour. */
     private static String administrator() {
         try (InMemoryCluster cluster = TestCluster.builder(NODES).seed(1).inMemory()) {
             return cluster.node(ADMIN).p2p().node().orElseThrow().fingerprint();

@@ -39,7 +39,7 @@ class RosterSimTests {
 
     private final Recorder told = new Recorder();
 
-    /** What nodes told of members, and the broadcasts they delivered. */
+    /** What nodes reported about members, and the broadcasts they delivered. */
     private static final class Recorder implements SimProtocols.Listener {
 
         private final List<String> downs = new ArrayList<>();

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The applications of a simulated cluster that take part in one group: who was granted which seat. A seat that moves is released at once. A node
- * that is started again takes part again when it is told.
+ * The applications of a simulated cluster that take part in one group: who was granted which seat. A seat that moves is
+ * released at once. A node that is started again takes part again on request.
  */
 public final class SeatWorkload implements SimProtocols.Listener {
 
@@ -150,12 +150,12 @@ public final class SeatWorkload implements SimProtocols.Listener {
         return losses;
     }
 
-    /** Each seat has one holder, and every node that is up says the same. */
+    /** Each seat has one holder, and every node that is up agrees. */
     public void assertSettled(int seats) {
         assertThat(contradictions(seats, cluster.up())).isEmpty();
     }
 
-    /** What contradicts that each seat has one holder, as all those nodes say. */
+    /** What contradicts that each seat has one holder, according to all those nodes. */
     List<String> contradictions(int seats, List<Integer> nodes) {
         List<String> found = new ArrayList<>();
         for (int seat = 0; seat < seats; seat++) {

@@ -49,7 +49,7 @@ class ServiceSimTests {
             .joinedThrough(first())
             .settle(Duration.ofMinutes(1));
 
-    /** What nodes told of services. */
+    /** What nodes reported about services. */
     private static final class Recorder implements SimProtocols.Listener {
 
         private final Map<String, Integer> counts = new TreeMap<>();

@@ -85,7 +85,7 @@ public final class SimCluster {
         return this;
     }
 
-    /** Sets the latency between nodes. By default it is random for each message, as {@link #times} says. */
+    /** Sets the latency between nodes. By default it is random for each message, according to {@link #times}. */
     public SimCluster latency(Latency latency) {
         return changePaths(paths -> paths.latency(latency));
     }
@@ -149,7 +149,7 @@ public final class SimCluster {
         return joinedThrough(contacts, Duration.ZERO);
     }
 
-    /** From now on a node that looks for a contact tries these, without itself, in random order. */
+    /** From now on a node that searches for a contact tries these, without itself, in random order. */
     public SimCluster contactsAre(NodeSelector contacts) {
         network().contacts(nodes(contacts));
         return this;
@@ -161,12 +161,12 @@ public final class SimCluster {
         return this;
     }
 
-    /** Starts these nodes. Those that are up keep their state and look for a contact, even if they had left. */
+    /** Starts these nodes. Those that are up keep their state and search for a contact, even if they had left. */
     public SimCluster start(NodeSelector choice) {
         return each(choice, node -> network().start(node));
     }
 
-    /** Starts these nodes without contacts, until they are told to join. */
+    /** Starts these nodes without contacts, until they are made to join. */
     public SimCluster boot(NodeSelector choice) {
         return each(choice, node -> network().boot(node));
     }
@@ -186,7 +186,7 @@ public final class SimCluster {
         return each(choice, node -> network().stop(node));
     }
 
-    /** A node joins through a contact, as if its application had asked for it. */
+    /** A node joins through a contact, as if its application had requested it. */
     public SimCluster join(int node, int contact) {
         network().join(network().node(node), network().node(contact));
         return this;

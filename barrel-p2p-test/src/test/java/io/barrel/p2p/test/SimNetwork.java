@@ -187,7 +187,7 @@ final class SimNetwork {
         dispatch(node, () -> input(node, new MembershipInput.Start()));
     }
 
-    /** Starts a node that does not look for contacts or take part before it is told to join. */
+    /** Starts a node that does not search for contacts or take part before it is made to join. */
     void boot(SimNode node) {
         if (!node.isUp()) {
             machines.boot(node);
@@ -454,7 +454,7 @@ final class SimNetwork {
         input(node, new NodeInput.ProbeEnded(peer, reached));
     }
 
-    /** Joins through one contact, as if the application had asked for it. */
+    /** Joins through one contact, as if the application had requested it. */
     void join(SimNode node, SimNode contact) {
         links.seek(node, List.of(contact), 0);
     }

@@ -68,7 +68,7 @@ public final class SimProtocols {
         /** A replicated state has answered a command of the application. */
         default void answered(int node, StateCommand command, CommandResult answer) {}
 
-        /** A durable state has asked something of the disk, or has something to report. */
+        /** A durable state has issued a disk request, or has something to report. */
         default void sync(int node, NodeOutput.OfSync output) {}
 
         /** The hand-over of a node that stops has ended. */
@@ -284,7 +284,7 @@ public final class SimProtocols {
         return network.traffic().messages(kind);
     }
 
-    /** Their payload in bytes, if {@link #measure} asked for it. */
+    /** Their payload in bytes, if {@link #measure} requested it. */
     public long bytes(Kind kind) {
         return network.traffic().bytes(kind);
     }

@@ -21,7 +21,7 @@ public record SimTimes(
         int dialTimeoutMax,
         int idle) {
 
-    /** 1 to 20 ms one way, failures noticed in about 2 s, dials given up after 1 to 3 s, links idle for 30 s closed. */
+    /** 1 to 20 ms one way, failures noticed in ~2 s, dials abandoned after 1 to 3 s, links idle for 30 s closed. */
     public static final SimTimes DEFAULT = new SimTimes(1, 20, 1_500, 2_500, 1_000, 3_000, 30_000);
 
     /** Checks that each range holds a value. */

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A scenario of full nodes whose disks are full now and then. What a node has told its application to be stored is
- * there whenever that node runs, also after a restart, and in the end on all nodes.
+ * A scenario of full nodes whose disks are full now and then. What a node has acknowledged to its application as
+ * stored is there whenever that node runs, also after a restart, and in the end on all nodes.
  */
 final class StoreScenario extends FaultScenario {
 

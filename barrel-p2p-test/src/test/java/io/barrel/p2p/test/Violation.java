@@ -12,7 +12,7 @@ record Violation(Kind kind, String detail) {
         WITHOUT_EFFECT,
         /** A node woke from a pause and fired a reminder that was cancelled or finished. */
         FIRED_AFTER_PAUSE,
-        /** A node said that it is synchronized, and lacked what it could have had. */
+        /** A node reported that it is synchronized, and lacked what it could have had. */
         SYNCHRONIZED_EARLY,
         NEVER_SYNCHRONIZED,
         NEVER_STOPPED,

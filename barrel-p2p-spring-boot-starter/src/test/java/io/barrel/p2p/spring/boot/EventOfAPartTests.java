@@ -22,7 +22,7 @@ import org.mockito.MockedConstruction;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.event.EventListener;
 
-/** A replicated part tells the application something of its own, which no other class needs to know. */
+/** A replicated state publishes its own event to the application, which no other class needs to know. */
 class EventOfAPartTests {
 
     private static final Tide TIDE = new Tide("high");

@@ -68,7 +68,7 @@ import org.jspecify.annotations.Nullable;
 import org.mockito.Mockito;
 import org.mockito.stubbing.Answer;
 
-/** A node without an engine: what it answers is fixed, what it is asked is recorded. */
+/** A node without an engine: responses are fixed, calls are recorded. */
 public final class MockNode {
 
     public static final NodeId SELF = NodeId.of("orders@a");
@@ -126,7 +126,7 @@ public final class MockNode {
         stub();
     }
 
-    /** Makes it a running node that was asked nothing; subscriptions stay. */
+    /** Makes it a running node with no recorded calls; subscriptions stay. */
     public void reset() {
         Mockito.reset(
                 node,

@@ -26,7 +26,7 @@ import org.springframework.context.event.EventListener;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An application with a real node on the loopback interface and, unless told otherwise, a real web server. */
+/** An application with a real node on the loopback interface and, by default, a real web server. */
 public final class NodeApplication implements AutoCloseable {
 
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -43,8 +43,8 @@ public final class NodeApplication implements AutoCloseable {
     }
 
     /**
-     * An application of that type with more classes than the recorder of events. Its node keeps its links also if the machine lets it
-     * stand still for longer than the default allows.
+     * An application of that type with more classes than the recorder of events. Its node keeps its links also if the
+     * machine pauses it for longer than the default allows.
      */
     public static NodeApplication start(
             WebApplicationType type, List<Class<?>> sources, Path dataDir, String... properties) {

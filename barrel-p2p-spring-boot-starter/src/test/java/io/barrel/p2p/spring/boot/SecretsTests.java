@@ -23,7 +23,7 @@ import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** Whatever a node does, and however much it tells of it, its secrets stay its own. */
+/** Whatever a node does, and however much it logs, it never reveals its secrets. */
 @ExtendWith(OutputCaptureExtension.class)
 class SecretsTests {
 
@@ -32,7 +32,7 @@ class SecretsTests {
     private static final String PREVIOUS = "barrel.p2p.previous-cookies=" + PREVIOUS_COOKIE + ",1" + PREVIOUS_COOKIE;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** The level outlives the applications that asked for it. */
+    /** The level outlives the applications that set it. */
     @AfterEach
     void whisper() {
         LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.barrel.p2p", null);

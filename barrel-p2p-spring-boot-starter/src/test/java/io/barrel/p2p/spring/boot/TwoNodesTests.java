@@ -127,7 +127,7 @@ class TwoNodesTests {
         }
     }
 
-    /** What a list of a section says of a node. */
+    /** A node's entry in a list of a section. */
     private static JsonNode entry(NodeApplication one, String section, String list, NodeApplication other) {
         JsonNode entries = one.json("/p2p/" + section).path(list);
         for (JsonNode entry : entries) {

@@ -3,8 +3,8 @@ package io.barrel.p2p.test.junit;
 import io.barrel.p2p.test.ClusterBuilder;
 
 /**
- * Is added to the failure of a test and says how to repeat the run. It has no stack trace, because it is not an error
- * itself.
+ * Added to the failure of a test and explains how to reproduce the run. It has no stack trace, because it is not an
+ * error itself.
  */
 final class SeedHint extends RuntimeException {
 

@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 /**
  * Messages flooded from different nodes at one moment, averaged.
  *
- * @param reliability part of the nodes alive that hear one, on average
- * @param worst the same of the message that fewest hear
- * @param meanHops hops to a node that hears it
- * @param maxHops hops to the last one that hears it, on average over the messages
+ * @param reliability fraction of the live nodes that receive one, on average
+ * @param worst the same of the message that fewest receive
+ * @param meanHops hops to a node that receives it
+ * @param maxHops hops to the last one that receives it, on average over the messages
  */
 record Floods(double reliability, double worst, double meanHops, double maxHops) {
 

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Part of a stable overlay dies at once (HyParView, section 5): what floods reach in the seconds after, when nobody but
- * the views helps, and a minute after that when contacts can be asked again.
+ * the views helps, and a minute after that when contacts can be dialled again.
  */
 final class MassFailure {
 
@@ -71,7 +71,7 @@ final class MassFailure {
         return afterSeconds.floorEntry(seconds).getValue();
     }
 
-    /** What they reached two minutes after the failure, when contacts could be asked for the last of them. */
+    /** What they reached two minutes after the failure, when contacts could be dialled for the last of them. */
     Floods withContacts() {
         return withContacts;
     }

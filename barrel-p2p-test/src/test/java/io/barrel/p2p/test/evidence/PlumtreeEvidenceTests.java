@@ -131,7 +131,7 @@ class PlumtreeEvidenceTests {
     /**
      * What became of broadcasts when part of the nodes died.
      *
-     * @param together the part of the survivors that hang together; the others know nobody alive and have no contact to ask
+     * @param together the connected fraction of the survivors; the others know nobody alive and have no contact to dial
      */
     private record Failure(int percent, Broadcasts.Outcome during, Broadcasts.Outcome after, double together) {
 

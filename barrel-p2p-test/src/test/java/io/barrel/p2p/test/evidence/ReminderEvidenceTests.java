@@ -45,7 +45,7 @@ class ReminderEvidenceTests {
         assertThat(watch.missing()).isEmpty();
         new Table("reminders", "kills", "runs_begun_twice")
                 .add(watch.acknowledged().size(), KILLS, watch.begunTwice());
-        // Those running, or whose end no other node knew.
+        // Those that were running, or whose end no other node knew.
         assertThat(watch.begunTwice()).isLessThanOrEqualTo(2 * KILLS);
     }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures, with default settings, how long a broadcast takes to the last of ten processes. Not part of the build, because
- * other work on the machine is part of the figures: docs/evidence/real-faults.md tells how to run it.
+ * Measures, with default settings, how long a broadcast takes to the last of ten processes. Not part of the build,
+ * because other work on the machine is part of the figures: docs/evidence/real-faults.md explains how to run it.
  */
 class BroadcastTimes {
 
@@ -26,7 +26,7 @@ class BroadcastTimes {
     private static final int WARM_UP = 200;
     private static final Duration REST = Duration.ofSeconds(60);
 
-    /** Asking costs the processes time that a broadcast in progress needs. */
+    /** Polling costs the processes time that a broadcast in progress needs. */
     private static final Duration UNDER_WAY = Duration.ofMillis(30);
 
     private static final Duration SETTLED = Duration.ofSeconds(2);

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three processes write to a map while the disk of the first one fails for ten seconds, or for good. Shows what the writers are told, and checks that nothing is
+ * Three processes write to a map while the disk of the first one fails for ten seconds, or permanently. Shows the results that the writers get, and checks that nothing is
  * missing that was stored. Not part of the build, because other work on the machine is part of the figures (docs/evidence/store.md).
  */
 class DiskFaults {
@@ -96,7 +96,7 @@ class DiskFaults {
         cluster.startAll();
     }
 
-    /** How many writes were stored in that time, how many failed and why, and when the first of each was told. */
+    /** How many writes were stored in that time, how many failed and why, and when the first of each was reported. */
     private static String told(NodeProcess node, long begin, long end) {
         Map<String, List<ProcessEvent>> told = node.events().stream()
                 .filter(event -> event.epochMillis() >= begin && event.epochMillis() < end)

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * A real DNS server (dnsmasq) on a host of a network. It knows the addresses of one name, none at first, of which it says that the
- * name does not exist; nobody may keep an answer. Used by one thread.
+ * A real DNS server (dnsmasq) on a host of a network. It knows the addresses of one name, none at first, for which it
+ * returns NXDOMAIN; nobody may cache a response. Used by one thread.
  */
 final class DnsServer implements AutoCloseable {
 
@@ -49,7 +49,7 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    /** Makes a host ask this server, and no other. */
+    /** Makes a host query this server, and no other. */
     void serve(NamespaceNetwork.Host asking) throws IOException {
         asking.etc("resolv.conf", RESOLVER.formatted(host.address()));
         asking.etc("hosts", "127.0.0.1 localhost\n");
@@ -75,7 +75,7 @@ final class DnsServer implements AutoCloseable {
         process = launch();
     }
 
-    /** Whether a host asked the server for the name since it first started. */
+    /** Whether a host queried the server for the name since it first started. */
     boolean wasQueriedBy(NamespaceNetwork.Host asking) {
         try {
             return Files.exists(log)

@@ -187,7 +187,7 @@ enum HostSetup {
         return (other == null ? addresses.formatted(host) : other) + ":" + NodeProcess.PORT;
     }
 
-    /** The address of a host that has another one than its number says. */
+    /** The address of a host that has another one than its number implies. */
     @Nullable
     String odd(int host) {
         return null;
@@ -196,10 +196,10 @@ enum HostSetup {
     /** Lays the network, as it is when the nodes start. */
     abstract void lay(NetworkTopology site, List<Host> hosts);
 
-    /** What happens while they run; nothing unless a situation says so. */
+    /** What happens while they run; nothing unless a situation overrides it. */
     void change(NetworkTopology site, List<Host> hosts) {}
 
-    /** What is told of it. */
+    /** Its description. */
     @Override
     public String toString() {
         return text;

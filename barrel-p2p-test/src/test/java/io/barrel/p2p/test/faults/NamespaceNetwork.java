@@ -96,12 +96,12 @@ final class NamespaceNetwork implements AutoCloseable {
         return hosts;
     }
 
-    /** Nothing passes between two hosts any more; neither is told. */
+    /** Silently drops all packets between two hosts from now on. */
     void cut(int one, int other) {
         split(List.of(one), List.of(other));
     }
 
-    /** What {@code from} sends to {@code to} is lost on the way; the other direction works, and nobody is told. */
+    /** What {@code from} sends to {@code to} is dropped silently; the other direction works. */
     void cutOneWay(int from, int to) {
         drop(List.of(flow(from, to)));
     }
@@ -112,7 +112,7 @@ final class NamespaceNetwork implements AutoCloseable {
         change(host(from).namespace(), List.of("route add" + route), List.of("route delete" + route));
     }
 
-    /** Nothing passes between the hosts on the left and those on the right; neither side is told. */
+    /** Silently drops all packets between the hosts on the left and those on the right. */
     void split(List<Integer> left, List<Integer> right) {
         List<String> flows = new ArrayList<>();
         for (int one : left) {

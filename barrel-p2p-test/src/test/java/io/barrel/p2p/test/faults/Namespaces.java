@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * The network namespaces of this process, told from those of others by their names: {@code barrel-<pid>-<start>-<network>-...}.
+ * The network namespaces of this process, distinguished from those of others by their names: {@code barrel-<pid>-<start>-<network>-...}.
  * Those whose process is gone are left over from a run that was killed, and are removed.
  */
 final class Namespaces {
@@ -68,7 +68,7 @@ final class Namespaces {
         if (!name.startsWith(PREFIX) || parts.length < 4 || !parts[1].matches("[0-9]{1,18}")) {
             return false;
         }
-        // The start tells a process from an earlier one with the same id.
+        // The start time distinguishes a process from an earlier one with the same id.
         return ProcessHandle.of(Long.parseLong(parts[1]))
                 .filter(owner -> name.startsWith(prefixOf(owner)))
                 .isEmpty();

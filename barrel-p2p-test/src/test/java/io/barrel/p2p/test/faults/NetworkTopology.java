@@ -57,7 +57,7 @@ final class NetworkTopology implements AutoCloseable {
         }
     }
 
-    /** A line between two networks that takes packets up to that size, and tells nobody of those it does not take. */
+    /** A link between two networks that carries packets up to that size, and silently drops larger ones. */
     void tunnel(String lan, String address, String other, String otherAddress, int mtu) {
         within(
                 lan,

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a node's process is asked of jobs, one line each, and what it says:
+ * The commands of a node's process for jobs, one line each, and its output:
  *
  * <pre>
  * work                          working               (has a job from now on that runs each second, also for those that were missed)

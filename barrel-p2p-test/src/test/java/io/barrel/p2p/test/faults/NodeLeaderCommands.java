@@ -9,11 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node's process is asked of elections, one line each, and what it says:
+ * The commands of a node's process for elections, one line each, and its output:
  *
  * <pre>
  * campaign                      campaigning           (takes part in an election from now on)
- * wakes                         wakes 3 0             (how often the process stood still, and how often it took itself for the leader right after)
+ * wakes                         wakes 3 0             (how often the process was paused, and how often it took itself for the leader right after)
  * event 1767225600000 leads n1@faults 123456          (its fence)
  * event 1767225600000 yields n1@faults paused         (why)
  * </pre>
@@ -66,7 +66,7 @@ final class NodeLeaderCommands {
         System.out.println("event " + System.currentTimeMillis() + " " + what + " " + self + " " + detail);
     }
 
-    /** Asks each millisecond, and so first of all after a pause. */
+    /** Polls each millisecond, and so first of all after a pause. */
     private void watch() {
         long last = System.nanoTime();
         while (true) {

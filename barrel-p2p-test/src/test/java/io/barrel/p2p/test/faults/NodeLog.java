@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A node's log file: what a human should look at, and what a scenario has a reason for. */
+/** A node's log file: what a human should review, and what a scenario has a reason for. */
 final class NodeLog {
 
     private static final Pattern ENTRY = Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} (\\w+) .*");
@@ -43,8 +43,8 @@ final class NodeLog {
     }
 
     /**
-     * What was written since the mark and is neither informative nor a warning that is explained: other warnings, errors with
-     * their stack traces, and what the JVM itself said. Moves the mark.
+     * What was written since the mark and is neither informative nor a warning that is explained: other warnings,
+     * errors with their stack traces, and what the JVM itself printed. Moves the mark.
      */
     List<String> unexplained(List<Explained> explained) {
         List<String> lines = lines();

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The program of a node: one line in, one line out; events are told when they happen. What it says:
+ * The program of a node: one line in, one line out; events are printed when they happen. Its output:
  *
  * <pre>
  * started
@@ -50,8 +50,8 @@ import java.util.stream.Stream;
  * event 1767225600000 servicedown n1@faults prices-0
  * </pre>
  *
- * and what {@link NodeServiceCommands}, {@link NodeLeaderCommands}, {@link NodeJobCommands}, {@link NodeMapCommands} and
- * {@link NodeStreamCommands} tell. It stops when its input ends, because then the test is gone.
+ * and what {@link NodeServiceCommands}, {@link NodeLeaderCommands}, {@link NodeJobCommands}, {@link NodeMapCommands}
+ * and {@link NodeStreamCommands} print. It stops when its input ends, because then the test is gone.
  */
 final class NodeMain {
 
@@ -193,7 +193,7 @@ final class NodeMain {
         return joined.isEmpty() ? "-" : joined;
     }
 
-    /** Counts what one subscriber hears. */
+    /** Counts what one subscriber receives. */
     private static final class DeliveryCounter implements GossipListener {
 
         private final Map<String, Integer> heard = new ConcurrentHashMap<>();

@@ -95,7 +95,7 @@ final class NodeProcess implements AutoCloseable {
         expect("started", START_SECONDS);
     }
 
-    /** Both views now. Not to be asked of a frozen node. */
+    /** Both views now. Not to be called on a frozen node. */
     ViewSnapshot neighbours() {
         sendLine("views");
         return ViewSnapshot.parse(expect("views "));
@@ -106,7 +106,7 @@ final class NodeProcess implements AutoCloseable {
         return byName("members");
     }
 
-    /** Where it believes the members to be, as {@code host:port}. Not to be asked of a frozen node. */
+    /** Where it believes the members to be, as {@code host:port}. Not to be called on a frozen node. */
     Map<NodeId, String> addresses() {
         return byName("addresses");
     }
@@ -155,7 +155,7 @@ final class NodeProcess implements AutoCloseable {
         return new NodeServices(this);
     }
 
-    /** Says a line; the rest of the answer, which must begin so. Not to a frozen node. */
+    /** Sends a line; returns the response after the required prefix. Not to a frozen node. */
     String request(String line, String begin) {
         sendLine(line);
         return expect(begin);

@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * What a node's process is asked of services and messages, one line each, and what it says:
+ * The commands of a node's process for services and messages, one line each, and its output:
  *
  * <pre>
  * register prices 50            registered 123456     (prices-0 to prices-49; System.nanoTime before the first)
  * withdraw prices 2             withdrawn             (prices-0 and prices-1 are offered no more)
  * registry                      registry 52 1a2b3c4d  (how many services of how many members are seen here, and a checksum of them)
- * seen prices-0                 seen 123456           (when its registration was told here; 0 if it was not)
+ * seen prices-0                 seen 123456           (when its registration was reported here; 0 if it was not)
  * offered n1@faults prices      offered 50 alive      (services of that member and prefix seen here, and then what the roster says of it)
  * call prices-0 1000            replied n1@faults     (a call of a service; the answer is who handled it)
  * request n2@faults who 1000    replied n2@faults     (a request to an address; or "replied !TIMEOUT", which is the failure)
@@ -79,7 +79,7 @@ final class NodeServiceCommands {
         }
     }
 
-    /** An event of services, as the process tells it; empty if it is another. */
+    /** An event of services, as the process prints it; empty if it is another. */
     static Optional<String> line(P2pEvent event) {
         if (event instanceof ServiceRegistered registered) {
             return Optional.of("registered " + registered.node() + " " + registered.service());

@@ -3,14 +3,14 @@ package io.barrel.p2p.test.faults;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 
-/** Services and messages of a node in a JVM of its own, as {@link NodeServiceCommands} tells of them. Not of a frozen node. */
+/** Services and messages of a node in a JVM of its own, as {@link NodeServiceCommands} reports them. Not of a frozen node. */
 record NodeServices(NodeProcess node) {
 
     /**
      * What a node sees of a member.
      *
      * @param services how many of its services
-     * @param status what the roster said right after that
+     * @param status what the roster reported right after that
      */
     record Offered(int services, String status) {}
 
@@ -24,12 +24,12 @@ record NodeServices(NodeProcess node) {
         node.request("withdraw " + prefix + " " + count, "withdrawn");
     }
 
-    /** All services it sees, and of whom, as {@link NodeServiceCommands#summary} tells them. */
+    /** All services it sees, and of whom, as {@link NodeServiceCommands#summary} prints them. */
     String registry() {
         return node.request("registry", "registry ");
     }
 
-    /** When it was told of the registration of a service, on the same clock; 0 if it was not. */
+    /** When it was notified of the registration of a service, on the same clock; 0 if it was not. */
     long seenAt(String service) {
         return Long.parseLong(node.request("seen " + service, "seen "));
     }

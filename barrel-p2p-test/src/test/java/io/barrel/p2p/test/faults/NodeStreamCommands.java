@@ -16,12 +16,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What a node's process is asked of streams, one line each, and what it says:
+ * The commands of a node's process for streams, one line each, and its output:
  *
  * <pre>
  * stream n1@faults      streaming        (writes a number each millisecond from now on)
  * end                   written 5000     (how many numbers; or ! and the failure)
- * read                  read 5000        (how many numbers came here, each in its turn)
+ * read                  read 5000        (how many numbers came here, in order)
  * </pre>
  */
 final class NodeStreamCommands {

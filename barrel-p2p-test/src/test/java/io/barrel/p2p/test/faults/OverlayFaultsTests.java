@@ -65,7 +65,7 @@ class OverlayFaultsTests {
         assertThat(overlay.hasEdge(N1, N2)).isFalse();
     }
 
-    /** An overlay of n1, n2 and so on, each given by its views as a node tells them, but without the host. */
+    /** An overlay of n1, n2 and so on, each given by its views as a node prints them, but without the host. */
     private static OverlaySnapshot overlay(int activeSize, String... views) {
         Map<NodeId, ViewSnapshot> nodes = new HashMap<>();
         for (int i = 0; i < views.length; i++) {

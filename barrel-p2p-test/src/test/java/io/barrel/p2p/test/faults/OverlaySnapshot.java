@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The views of all nodes that run, asked one after the other: while something changes, it may be wrong.
+ * The views of all nodes that run, queried one after the other: while something changes, it may be wrong.
  *
  * @param nodes each node and its views
  * @param activeSize bound of an active view

@@ -216,8 +216,8 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * Fails if something is wrong with the overlay, and still is a moment later, within the duration. Edges of a cluster
-     * that is larger than a view change all the time, and the nodes are asked one after the other.
+     * Fails if something is wrong with the overlay, and still is a moment later, within the duration. Edges of a
+     * cluster that is larger than a view change all the time, and the nodes are queried one after the other.
      */
     void noFaultLasts(Duration duration) {
         long end = System.nanoTime() + duration.toNanos();

@@ -19,7 +19,7 @@ record ProcessEvent(long epochMillis, String type, NodeId peer, String detail) {
                 Long.parseLong(parts[0]), parts[1], NodeId.of(parts[2]), parts.length > 3 ? parts[3] : "");
     }
 
-    /** Whether it tells that the peer failed. */
+    /** Whether it reports that the peer failed. */
     boolean reportsFailureOf(NodeId node) {
         return peer.equals(node) && detail.equals("nodedown");
     }

@@ -176,7 +176,7 @@ class RealFaultsIT {
         return memories;
     }
 
-    /** Waits for the complete overlay, sees that it lasts, and that the logs say nothing else than what is explained. */
+    /** Waits for the complete overlay, checks that it lasts, and that the logs contain only what is explained. */
     private void endSound(String scenario) {
         report(scenario, "overlay complete", cluster.awaitNone(OverlaySnapshot::gaps));
         report(scenario, "every roster right", cluster.awaitRosters());

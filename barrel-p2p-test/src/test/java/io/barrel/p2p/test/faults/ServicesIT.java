@@ -39,7 +39,7 @@ class ServicesIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration CHURN = Duration.ofSeconds(15);
 
-    /** Events that say that a service is gone. */
+    /** Events that report that a service is gone. */
     private static final Set<String> ENDS = Set.of("unregistered", "servicedown");
 
     private ProcessCluster cluster;
@@ -155,7 +155,7 @@ class ServicesIT {
         }
     }
 
-    /** What a node told of the victim's end and that of its services, in order. */
+    /** What a node reported about the victim's death and its services, in order. */
     private static List<String> doom(NodeProcess node, long begin) {
         return node.events().stream()
                 .filter(event -> event.epochMillis() >= begin)

@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** A node alone, whose store {@link StoreTimes} measures. Says {@value #MEASURED} and numbers, separated by spaces. */
+/** A node alone, whose store {@link StoreTimes} measures. Prints {@value #MEASURED} and space-separated numbers. */
 final class StoreMain {
 
     private static final String VALUE = "v".repeat(100);
@@ -95,8 +95,8 @@ final class StoreMain {
     }
 
     /**
-     * In each of ten seconds: what that many threads were told to be stored, the transactions for it, and how often the disk
-     * forces a block of 4 KiB when it has nothing else to do.
+     * In each of ten seconds: the writes acknowledged to that many threads, the transactions for it, and how often the
+     * disk forces a block of 4 KiB when it has nothing else to do.
      */
     private static void race(BarrelP2p node, ReplicatedMap<String, String> map, int writers, Path directory)
             throws IOException {

@@ -20,7 +20,7 @@ class StoreTimes {
 
     private static final int ROUNDS = 5;
 
-    /** What a node says in a JVM of its own. */
+    /** What a node prints in a JVM of its own. */
     private static List<Long> measure(Path directory, String what, int count) throws IOException {
         SystemCommand.Result result = SystemCommand.run(
                 "",

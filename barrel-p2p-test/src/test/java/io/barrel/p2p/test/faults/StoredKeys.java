@@ -10,7 +10,7 @@ final class StoredKeys {
 
     private final Map<String, Integer> last = new TreeMap<>();
 
-    /** Adds what nodes have told until now. */
+    /** Adds what nodes have reported until now. */
     void add(List<NodeProcess> nodes) {
         for (NodeProcess node : nodes) {
             for (ProcessEvent event : node.events()) {

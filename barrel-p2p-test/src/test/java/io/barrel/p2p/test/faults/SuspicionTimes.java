@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures, with default settings, when each of ten processes takes one of them for suspect and for dead, and that a short stop
- * costs no service. Not part of the
- * build, because other work on the machine is part of the figures: docs/evidence/real-faults.md tells how to run it.
+ * Measures, with default settings, when each of ten processes marks one of them suspect and dead, and that a short
+ * pause costs no service. Not part of the build, because other work on the machine is part of the figures:
+ * docs/evidence/real-faults.md explains how to run it.
  */
 class SuspicionTimes {
 

@@ -87,7 +87,7 @@ record AuthDescriptor(
      *
      * @param fingerprint SHA-256 of the raw public key, lower-case hex
      * @param publicKey the raw public key in Base64, the form in which an operator pins it on other nodes
-     * @param createdAt when it was made
+     * @param createdAt when it was created
      */
     public record Identity(String fingerprint, String publicKey, Instant createdAt) {
 
@@ -101,7 +101,7 @@ record AuthDescriptor(
      * A TLS certificate.
      *
      * @param fingerprint SHA-256 of its DER, lower-case hex
-     * @param notBefore begin of validity
+     * @param notBefore start of validity
      * @param notAfter end of validity
      */
     public record Certificate(String fingerprint, Instant notBefore, Instant notAfter) {

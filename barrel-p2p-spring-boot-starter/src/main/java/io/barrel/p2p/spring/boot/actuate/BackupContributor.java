@@ -80,7 +80,7 @@ final class BackupContributor implements EndpointContributor {
         return file.path().toAbsolutePath().toString();
     }
 
-    /** A download is written to a file first, so that a failure has its status and a slow client holds no entries in the heap. */
+    /** A download is written to a file first, so that a failure gets an HTTP status and a slow client holds no entries in the heap. */
     private OperationResponseBody export(OperationCall call) {
         call.allow(FILE, REMOVALS, SAVE);
         String from = given(call, FILE);
@@ -109,7 +109,7 @@ final class BackupContributor implements EndpointContributor {
         }
     }
 
-    /** JMX consoles send an empty text for what is left out. */
+    /** JMX consoles send an empty string for an omitted parameter. */
     private static @Nullable String given(OperationCall call, String parameter) {
         String value = call.optional(parameter);
         return StringUtils.hasText(value) ? value : null;

@@ -80,7 +80,7 @@ final class BodyLimit implements Filter {
         response.getOutputStream().print(REFUSAL);
     }
 
-    /** A request whose body is in memory. */
+    /** A request whose body is buffered in memory. */
     static class ReadRequest extends HttpServletRequestWrapper {
 
         private final ServletInputStream body;

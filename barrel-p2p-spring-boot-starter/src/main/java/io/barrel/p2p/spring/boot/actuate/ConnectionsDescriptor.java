@@ -27,10 +27,10 @@ record ConnectionsDescriptor(List<Connection> connections, int total) implements
      *
      * @param node the node at the other end
      * @param address address that its packets come from; meaningless if they come over other nodes
-     * @param via the nodes that pass its packets on, in order from this node; empty for a direct link
+     * @param via the nodes that relay its packets, in order from this node; empty for a direct link
      * @param dialled whether this node dialled
      * @param active whether the peer is in the active view
-     * @param assurance how the peer proved who it is: {@code identity} or {@code cookie_only}
+     * @param assurance how the peer authenticated: {@code identity} or {@code cookie_only}
      * @param incarnation the peer's, as text
      * @param since when it was opened
      * @param rttMillis smoothed round-trip time; null before it was measured

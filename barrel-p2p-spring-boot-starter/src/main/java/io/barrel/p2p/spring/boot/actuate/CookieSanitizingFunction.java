@@ -5,8 +5,8 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
 
 /**
- * Masks {@code barrel.p2p.cookie} and {@code barrel.p2p.previous-cookies} in the {@code env} and {@code configprops} endpoints, however they are spelled and whatever
- * {@code show-values} says.
+ * Masks {@code barrel.p2p.cookie} and {@code barrel.p2p.previous-cookies} in the {@code env} and {@code configprops}
+ * endpoints, however they are spelled and regardless of {@code show-values}.
  */
 class CookieSanitizingFunction implements SanitizingFunction {
 

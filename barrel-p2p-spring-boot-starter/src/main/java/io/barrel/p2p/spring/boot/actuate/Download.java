@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.core.io.InputStreamResource;
 
-/** JSON Lines as the answer of an operation over HTTP. The web server streams them, and closes the stream. */
+/** JSON Lines as the response of an operation over HTTP. The web server streams them, and closes the stream. */
 final class Download extends InputStreamResource implements OperationResponseBody {
 
     private final long bytes;
 
-    /** Creates an answer with that length, by which a client notices if it is cut off. */
+    /** Creates a response with that length, by which a client detects truncation. */
     Download(InputStream lines, long bytes) {
         super(lines);
         this.bytes = bytes;

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /**
- * The last events of a node. Of the type with the most events the oldest go first, so that a flood of one type leaves the others. They are
- * kept as long as the application runs, also when the node is restarted. Any thread.
+ * The last events of a node. The oldest of the most frequent type are evicted first, so that a flood of one type leaves
+ * the others. They are kept as long as the application runs, also when the node is restarted. Any thread.
  */
 @RegisterReflectionForBinding(EventsDescriptor.class)
 final class EventHistory implements EndpointContributor, AutoCloseable {

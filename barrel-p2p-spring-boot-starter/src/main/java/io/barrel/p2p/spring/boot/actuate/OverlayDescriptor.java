@@ -11,10 +11,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The overlay of the whole cluster, as reported by its members.
  *
- * @param at when they were asked
- * @param nodes members that answered, by name
- * @param unanswered members that did not, by name
- * @param total how many members are alive; at most {@value #LIMIT} are asked
+ * @param at when they were queried
+ * @param nodes members that responded, by name
+ * @param unresponded members that did not, by name
+ * @param total how many members are alive; at most {@value #LIMIT} are queried
  */
 record OverlayDescriptor(Instant at, List<Node> nodes, List<Unanswered> unanswered, int total)
         implements OperationResponseBody {
@@ -22,7 +22,7 @@ record OverlayDescriptor(Instant at, List<Node> nodes, List<Unanswered> unanswer
     static final int LIMIT = 1000;
 
     /**
-     * A member that answered.
+     * A member that responded.
      *
      * @param node its name
      * @param neighbours its active view, oldest first
@@ -50,7 +50,7 @@ record OverlayDescriptor(Instant at, List<Node> nodes, List<Unanswered> unanswer
     }
 
     /**
-     * A member that did not answer.
+     * A member that did not respond.
      *
      * @param node its name
      * @param reason why, such as {@code timeout}, or {@code no_handler} from an older version

@@ -131,10 +131,9 @@ public class P2pHealthIndicator extends AbstractHealthIndicator {
     private Status status(NodeInfo info, SyncStatus sync, int activePeers) {
         NodeInfo ready = whenReady;
         boolean refused = info.attempts().refused() > 0;
-        // A refusal stops the rollout of a new node. It must not also take the node out of service that was there
-        // first.
+        // A refusal stops the rollout of a new node. It must not also take the existing node out of service.
         boolean servesApart = refused && ready != null;
-        // What a damaged file has lost is still to come from other nodes; one that is alone waits for none.
+        // Data lost with a damaged file has yet to arrive from other nodes; a lone node does not wait for it.
         boolean lacksEntries = node.store().damaged().isPresent()
                 && info.state() != NodeState.ALONE
                 && !servesApart

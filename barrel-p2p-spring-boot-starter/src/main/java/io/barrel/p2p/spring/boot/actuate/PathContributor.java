@@ -14,7 +14,7 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 @RegisterReflectionForBinding(PathsDescriptor.class)
 final class PathContributor implements EndpointContributor {
 
-    /** Several times what a link needs to move. */
+    /** Several times what a link needs to migrate. */
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Paths paths;

@@ -26,15 +26,15 @@ record PathsDescriptor(List<Path> paths, int total) implements OperationResponse
      * A path.
      *
      * @param node the node at the other end
-     * @param address address that its packets come from now; null if other nodes pass them on
-     * @param localPort UDP port of this node that its packets leave from; 0 if other nodes pass them on
-     * @param via the nodes that pass the packets on, in order from this node; empty if there are none
+     * @param address address that its packets come from now; null if other nodes relay them
+     * @param localPort UDP port of this node that its packets leave from; 0 if other nodes relay them
+     * @param via the nodes that relay the packets, in order from this node; empty if there are none
      * @param since when the link was opened, with which the counts begin
      * @param rttMillis smoothed round-trip time
-     * @param window how many bytes may be on their way
-     * @param packetSize the most bytes that a packet may have
+     * @param window how many bytes may be in flight
+     * @param packetSize the maximum packet size in bytes
      * @param packetsSent packets sent
-     * @param packetsLost how many of them were not confirmed in time
+     * @param packetsLost how many of them were not acknowledged in time
      * @param bytesSent UDP payload bytes sent
      * @param bytesReceived UDP payload bytes received
      */

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.context.event.EventListener;
 
-/** Publishes an audit event of each revocation that comes into force on this node. */
+/** Publishes an audit event of each revocation that takes effect on this node. */
 final class RevocationAudit {
 
     private final OperationAudit audit;

@@ -8,8 +8,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * A revocation.
  *
- * @param node the barred name
- * @param keys fingerprints of the barred keys
+ * @param node the revoked name
+ * @param keys fingerprints of the revoked keys
  * @param reason the reason that its issuer gave
  * @param issuedAt when it was issued, by the clock of its issuer
  * @param issuer the node that issued it

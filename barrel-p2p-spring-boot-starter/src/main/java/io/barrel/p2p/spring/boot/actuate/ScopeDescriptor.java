@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Whom the names of this node belong to.
+ * The scope of this node's names.
  *
  * @param name the scope; null if names are cluster-wide
  * @param conflicts the names that another application uses too

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * The services that living members offer.
+ * The services that live members offer.
  *
  * @param services the first {@value #LIMIT} by name
  * @param total how many there are

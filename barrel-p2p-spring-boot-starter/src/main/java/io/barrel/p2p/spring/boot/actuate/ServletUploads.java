@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 
-/** The filter of {@link Uploads} for servlet containers. It comes before {@link BodyLimit}, which so sees a small body. */
+/** The filter of {@link Uploads} for servlet containers. It comes before {@link BodyLimit}, which therefore sees a small body. */
 final class ServletUploads implements Filter, Ordered {
 
     private final Supplier<@Nullable String> endpoint;

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks every member for its neighbours. There is one survey at a time, and its result is reused for a moment, so that many callers do not
- * cause more requests. Any thread. Blocks until the members have answered, for {@link #TIMEOUT} at most, and before that until a running
- * survey has ended.
+ * Queries every member for its neighbours. There is one collection at a time, and its result is reused briefly, so that
+ * many callers do not cause more requests. Any thread. Blocks until the members have responded, for {@link #TIMEOUT} at
+ * most, and before that until a running collection has ended.
  */
 final class TopologyCollector {
 
@@ -46,7 +46,7 @@ final class TopologyCollector {
     private @Nullable OverlayDescriptor last;
     private long takenNanos;
 
-    /** Creates a survey in which the given node asks. */
+    /** Creates a collector that sends its requests from the given node. */
     TopologyCollector(BarrelP2p node) {
         this(node, TIMEOUT, CACHE_TTL);
     }
@@ -102,7 +102,7 @@ final class TopologyCollector {
         return new OverlayDescriptor(at, nodes, unanswered, alive.size());
     }
 
-    /** A member that is missing in the result was not asked, for lack of time. */
+    /** A member that is missing in the result was not queried, for lack of time. */
     private Map<NodeId, CompletableFuture<Answer>> request(List<NodeId> members, long deadline)
             throws InterruptedException {
         Map<NodeId, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
@@ -135,10 +135,10 @@ final class TopologyCollector {
     }
 
     /**
-     * The answer of a member.
+     * The response of a member.
      *
-     * @param neighbours null if it did not answer
-     * @param reason why it did not answer
+     * @param neighbours null if it did not respond
+     * @param reason why it did not respond
      */
     private record Answer(@Nullable List<Neighbour> neighbours, String reason) {
 

@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.InputStreamSource;
 
 /**
- * The bodies of imports that are under way. Spring Boot gives an operation only a JSON object, which it has read whole. So a filter leaves
- * JSON Lines unread here, and passes on an object with a key for them. The operation reads them as a stream, after access has been
- * checked as for any other. Any thread.
+ * The bodies of imports that are in progress. Spring Boot gives an operation only a JSON object, which it has read
+ * whole. So a filter leaves JSON Lines unread here, and passes on an object with a key for them. The operation reads
+ * them as a stream, after access has been checked as for any other. Any thread.
  */
 final class Uploads {
 
@@ -27,13 +27,13 @@ final class Uploads {
 
     static final String JSON_LINES = "application/x-ndjson";
 
-    /** JSON Lines has no registered type. A form of a web page can send none of these. */
+    /** JSON Lines has no registered type. An HTML form can send none of these. */
     private static final Pattern TYPES =
             Pattern.compile("application/(x-)?(ndjson|jsonl|jsonlines|json-lines)\\s*(;.*)?");
 
     private final Map<String, InputStreamSource> bodies = new ConcurrentHashMap<>();
 
-    /** Creates it without uploads. */
+    /** Creates an empty registry of uploads. */
     Uploads() {}
 
     /** Whether a POST is an upload. The endpoint's path is null if it has none. */
@@ -51,7 +51,7 @@ final class Uploads {
         return key;
     }
 
-    /** The JSON object that stands for a body. */
+    /** The JSON object that is the placeholder for a body. */
     static byte[] json(String key) {
         return ("{\"" + PARAMETER + "\":\"" + key + "\"}").getBytes(StandardCharsets.UTF_8);
     }

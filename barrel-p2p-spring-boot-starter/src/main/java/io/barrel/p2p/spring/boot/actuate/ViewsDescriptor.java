@@ -55,7 +55,7 @@ record ViewsDescriptor(List<ActivePeer> active, List<PassivePeer> passive, int a
      *
      * @param node its name
      * @param address where it is dialled
-     * @param lastSeen when there was last news of it
+     * @param lastSeen when it was last seen
      * @param failures failed attempts to link to it since it was last linked
      */
     public record PassivePeer(String node, String address, Instant lastSeen, int failures) {

@@ -14,8 +14,8 @@ import org.springframework.boot.web.server.Ssl;
 import org.springframework.core.env.Environment;
 
 /**
- * Adds the address of this node's console to the node's metadata, so that the consoles of other members link to it. The address is left out
- * if it is not known before the start, as with a random port, or if only this host could call it.
+ * Adds the address of this node's console to the node's metadata, so that the consoles of other members link to it. The
+ * address is left out if it is not known before the start, as with a random port, or if only this host could reach it.
  */
 final class ConsoleAdvertiser {
 

@@ -5,8 +5,8 @@ import java.security.SecureRandom;
 import org.springframework.boot.autoconfigure.preinitialize.BackgroundPreinitializer;
 
 /**
- * Loads what identities need while Spring Boot starts other things. The JVM checks the signature of Bouncy Castle's archive when its first class is
- * loaded, which would be a third of the start of the node.
+ * Loads what identities need while Spring Boot starts other things. The JVM checks the signature of Bouncy Castle's jar
+ * when its first class is loaded, which would be a third of the start of the node.
  */
 final class IdentityPreinitializer implements BackgroundPreinitializer {
 

@@ -41,7 +41,7 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
         return listener;
     }
 
-    /** Calls the methods that were not called because a listener of another kind threw before their turn. */
+    /** Calls the methods that were not called because a listener of another kind threw before them. */
     void invokeRemaining(NodeApplicationEvent<?> event) {
         for (Listener listener : listeners) {
             if (listener.supportsEventType(event.getResolvableType())) {

@@ -103,7 +103,7 @@ public final class P2pAutoConfiguration {
         return BarrelP2p.create(config);
     }
 
-    // The parts stop with the node: Spring must not call a close() method that they may have.
+    // The capabilities stop with the node: Spring must not call a close() method that they may have.
 
     @Bean(destroyMethod = "")
     @ConditionalOnMissingBean

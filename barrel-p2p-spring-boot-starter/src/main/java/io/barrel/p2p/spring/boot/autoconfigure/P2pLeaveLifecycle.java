@@ -18,9 +18,9 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Makes the node leave the overlay before anything else stops, so that peers stop using it while the web server still finishes requests. Work that only this
- * node does ends first, because another node begins it as soon as this one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That
- * bean also starts the node; this one only remembers that the node has to leave.
+ * Makes the node leave the overlay before anything else stops, so that peers stop using it while the web server still finishes requests. Work exclusive to this node is
+ * drained first, because another node takes it over as soon as this one has left. The node itself runs until {@link P2pEngineLifecycle} stops it. That bean also starts
+ * the node; this one only remembers that the node has to leave.
  */
 final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
 
@@ -32,7 +32,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
     /** How long {@link BarrelP2p#retire(Duration)} may take beyond its timeout. */
     private static final long LOST_MILLIS = 1_000;
 
-    /** Jobs and shards get this time even if other work has used all. */
+    /** Jobs and shards get this time even if other work has used up the timeout. */
     private static final long MIN_RETIRE_MILLIS = LEAVE_MILLIS - LOST_MILLIS;
 
     private static final Logger logger = LoggerFactory.getLogger(P2pLeaveLifecycle.class);
@@ -46,8 +46,8 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
     /**
      * Leaves when it is stopped.
      *
-     * @param work what else ends before
-     * @param drainTimeout how long all that only this node does may take to end
+     * @param work other work to drain first
+     * @param drainTimeout how long draining the work exclusive to this node may take
      */
     P2pLeaveLifecycle(BarrelP2p node, Supplier<Stream<Drainable>> work, Duration drainTimeout) {
         this.node = node;
@@ -55,7 +55,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
         this.drainTimeout = drainTimeout;
     }
 
-    /** How long work may take to end, so that there is time to leave before Spring goes on with the next phase. */
+    /** How long work may take to drain, so that there is time to leave before Spring proceeds to the next phase. */
     static Duration within(Duration phase, Duration drainTimeout) {
         Duration longest = phase.minusMillis(2 * LEAVE_MILLIS);
         if (drainTimeout.compareTo(longest) <= 0) {
@@ -70,15 +70,15 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
         running = true;
     }
 
-    /** Begins to leave, and waits neither for work under way nor for the peers to acknowledge it. */
+    /** Begins to leave, and waits neither for work in progress nor for the peers to acknowledge it. */
     @Override
     public void stop() {
         stop(() -> {});
     }
 
     /**
-     * Leaves, and calls back when enough peers have acknowledged it or after 1.5 s. The time limits are set on copies of the futures: after them, the node
-     * still goes on.
+     * Leaves, and calls back when enough peers have acknowledged it or after 1.5 s. The timeouts are set on copies of
+     * the futures: after them, the node still continues.
      */
     @Override
     public void stop(Runnable callback) {
@@ -105,7 +105,7 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
                 });
     }
 
-    /** The node keeps the deadline itself, so that partitions which were not released get {@code lost} before it leaves. */
+    /** The node enforces the deadline itself, so that partitions which were not released get {@code lost} before it leaves. */
     private CompletionStage<?> retire(long deadline) {
         long left = Math.max(MIN_RETIRE_MILLIS, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
         return within(left + LOST_MILLIS, () -> node.retire(Duration.ofMillis(left)));

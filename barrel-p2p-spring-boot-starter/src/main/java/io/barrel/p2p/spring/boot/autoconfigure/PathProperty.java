@@ -11,8 +11,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ResourceUtils;
 
 /**
- * Reads paths from properties. A relative path is below the working directory; Spring's own conversion to {@link Path} would look on the
- * class path first, and the build would package the node's keys. {@code file:} and {@code classpath:} work as usual.
+ * Reads paths from properties. A relative path is below the working directory; Spring's own conversion to {@link Path} would search the class path
+ * first, and the build would package the node's keys. {@code file:} and {@code classpath:} work as usual.
  */
 final class PathProperty {
 

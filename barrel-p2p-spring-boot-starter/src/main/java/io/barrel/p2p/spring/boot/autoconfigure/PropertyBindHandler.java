@@ -23,8 +23,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.PropertyResolver;
 
 /**
- * Checks the values of {@code barrel.p2p} properties while they are bound. An empty value counts as not set, a variable that is not set
- * stops the start, and a number without a unit that was probably meant as seconds is warned of.
+ * Checks the values of {@code barrel.p2p} properties while they are bound. An empty value counts as not set, a variable
+ * that is not set stops the start, and a number without a unit that was probably meant as seconds causes a warning.
  */
 final class PropertyBindHandler extends AbstractBindHandler {
 

@@ -82,7 +82,7 @@ final class SslBundleSource implements CertificateSource {
         listeners.forEach(listener -> listener.accept(next));
     }
 
-    /** @throws MalformedInputException if there is no usable certificate; its message has nothing secret */
+    /** @throws MalformedInputException if there is no usable certificate; its message contains no secret */
     private static NodeCertificate certificate(SslBundle bundle) {
         KeyStore keys = bundle.getStores().getKeyStore();
         if (keys == null) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the entries that were put last. Not thread-safe. */
+/** A map that keeps only the most recently put entries. Not thread-safe. */
 final class BoundedMap<K, V> {
 
     private final Map<K, V> entries = new LinkedHashMap<>();
@@ -16,7 +16,7 @@ final class BoundedMap<K, V> {
         this.maxSize = maxSize;
     }
 
-    /** Returns the value of the oldest entry if that was dropped to make room. */
+    /** Returns the value of the oldest entry if that was evicted for capacity. */
     @Nullable
     V put(K key, V value) {
         entries.remove(key);

@@ -37,13 +37,13 @@ import org.springframework.util.ReflectionUtils;
  */
 final class CacheKeys {
 
-    /** Keys nest no deeper; a writer that returns its argument would nest for ever. */
+    /** The maximum nesting of keys; a writer that returns its argument would recurse forever. */
     private static final int MAX_DEPTH = 32;
 
-    /** The parameters of a method, which Spring wraps and does not show. */
+    /** The parameters of a method, which Spring wraps and does not expose. */
     private static final @Nullable Field PARAMETERS = ReflectionUtils.findField(SimpleKey.class, "params");
 
-    /** Asked when they are needed: their beans may depend on the cache manager. */
+    /** Resolved lazily: their beans may depend on the cache manager. */
     private final Supplier<List<CacheKeyWriter>> writers;
 
     private final CacheWarnings warnings;
@@ -159,7 +159,7 @@ final class CacheKeys {
             return text == null ? ofApplication(part, depth) : text;
         }
 
-        /** Null if it is no type of the JDK whose {@code equals} is known. */
+        /** Null if it is not a JDK type whose {@code equals} is known. */
         private @Nullable String ofJdk(Object part, int depth) {
             if ((part instanceof SortedSet<?> set && set.comparator() != null)
                     || (part instanceof SortedMap<?, ?> map && map.comparator() != null)) {
@@ -182,7 +182,7 @@ final class CacheKeys {
                 return String.valueOf(millis(date));
             }
             if (part instanceof URI) {
-                // Scheme, host and escapes are equal in any case.
+                // Scheme, host and escapes are compared case-insensitively.
                 return part.toString().toLowerCase(Locale.ROOT);
             }
             boolean named = (part instanceof TemporalAmount && isOfJdk(part))

@@ -12,7 +12,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** The settings of single caches. Warns of those that have no effect. Any thread. */
+/** The settings of individual caches. Warns of those that have no effect. Any thread. */
 final class CacheSettings implements ApplicationListener<ApplicationReadyEvent>, DisposableBean {
 
     private static final Logger log = LoggerFactory.getLogger(P2pCaches.class);

@@ -35,7 +35,7 @@ class CacheStore {
         return false;
     }
 
-    /** The value for a caller; loads none. */
+    /** Returns the value for a caller, without loading it. */
     @Nullable
     ValueWrapper getIfPresent(Object key) {
         return cache.get(key);
@@ -54,7 +54,7 @@ class CacheStore {
                 : !Boolean.FALSE.equals(ReflectionUtils.invokeMethod(containsKey, cache.getNativeCache(), key));
     }
 
-    /** Removes a key. If the store can tell that the key has another value by now, that stays. */
+    /** Removes a key. If the store can detect that the key has another value by now, that stays. */
     void evict(Object key, @Nullable Object value) {
         cache.evictIfPresent(key);
     }

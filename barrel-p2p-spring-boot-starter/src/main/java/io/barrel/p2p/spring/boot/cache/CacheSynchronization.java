@@ -27,7 +27,7 @@ final class CacheSynchronization implements TransactionSynchronization {
         }
     }
 
-    /** That of the current thread, which is in a transaction. */
+    /** The current thread's instance, which is in a transaction. */
     static CacheTransaction current() {
         return bind(CacheClock::unknownStart);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What one transaction does to caches. Works without spring-tx: then there is none. Used by the transaction's thread. */
+/** A transaction's cache changes. Works without spring-tx: then there is none. Used by the transaction's thread. */
 final class CacheTransaction {
 
     private final long start;
@@ -20,7 +20,7 @@ final class CacheTransaction {
         this.readOnly = readOnly;
     }
 
-    /** That of the current thread; null if there is none. */
+    /** The current thread's instance; null if there is none. */
     static @Nullable CacheTransaction current() {
         return Transactions.isActive() ? CacheSynchronization.current() : null;
     }
@@ -62,7 +62,7 @@ final class CacheTransaction {
         changes.values().forEach(PendingChanges::discardValues);
     }
 
-    /** Evicts whatever the outcome: the change may be that of an inner transaction, or of no database. */
+    /** Evicts regardless of the outcome: the change may be that of an inner transaction, or of no database. */
     void complete() {
         changes.keySet().forEach(TransactionalCache::close);
         commit();

@@ -24,7 +24,7 @@ record CachesDescriptor(List<Cached> caches, int total, List<LocalManager> local
      * A cache.
      *
      * @param cache its name
-     * @param entries about how many values it has on this node; null if its provider does not tell
+     * @param entries about how many values it has on this node; null if its provider does not report it
      * @param hits how many look-ups found a value; null if Caffeine does not record that
      * @param misses how many look-ups found none; null if Caffeine does not record that
      */

@@ -36,7 +36,7 @@ final class CaffeineStore extends CacheStore {
         try {
             return cache.getAsyncCache();
         } catch (IllegalStateException e) {
-            // Spring has no other way to say that it is synchronous.
+            // Spring has no other way to report that it is synchronous.
             return null;
         }
     }

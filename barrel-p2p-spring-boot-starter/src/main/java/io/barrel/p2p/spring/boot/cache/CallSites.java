@@ -3,7 +3,7 @@ package io.barrel.p2p.spring.boot.cache;
 import org.springframework.cache.Cache;
 import org.springframework.cache.interceptor.AbstractCacheInvoker;
 
-/** Tells calls of annotated methods from calls in code: both use the same methods of {@link Cache}. */
+/** Distinguishes annotation-driven from programmatic calls: both use the same methods of {@link Cache}. */
 final class CallSites {
 
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);

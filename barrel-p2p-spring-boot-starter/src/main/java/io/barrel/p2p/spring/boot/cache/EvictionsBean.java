@@ -7,8 +7,8 @@ import io.barrel.p2p.event.Subscription;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The evictions of the node as a bean. It leads a {@link P2pCacheManager} that the application constructs with it to the
- * application's settings.
+ * The evictions of the node as a bean. It links a {@link P2pCacheManager} that the application constructs with it to
+ * the application's settings.
  */
 final class EvictionsBean implements Evictions {
 

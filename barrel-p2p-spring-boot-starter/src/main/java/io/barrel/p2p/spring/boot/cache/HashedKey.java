@@ -34,7 +34,7 @@ record HashedKey(
         return hash != null && omitted == null;
     }
 
-    /** What tells it from other keys on this node. */
+    /** What distinguishes it from other keys on this node. */
     Object localId() {
         return hash != null && omitted == null ? hash : key;
     }

@@ -14,7 +14,7 @@ import org.springframework.cache.Cache.ValueWrapper;
 
 /**
  * Loads each value of a cache once, even if several callers want it at the same time. Unlike Caffeine's own loads,
- * these do not block evictions: a caller that asks after an eviction does not get a value whose load began before it.
+ * these do not block evictions: a caller that reads after an eviction does not get a value whose load began before it.
  * Any thread.
  */
 final class InFlightLoads {
@@ -137,7 +137,7 @@ final class InFlightLoads {
         });
     }
 
-    /** Begins a load. If another one is in flight whose value is not outdated, returns that instead. */
+    /** Starts a load. If another one is in flight whose value is not outdated, returns that instead. */
     private @Nullable Load begin(Object key, Load own) {
         while (true) {
             Load other = inFlight.putIfAbsent(key, own);

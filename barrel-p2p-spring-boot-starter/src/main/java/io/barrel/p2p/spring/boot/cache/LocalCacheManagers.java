@@ -73,14 +73,14 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
         caches.managers().forEach(manager -> skip(manager, seen));
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         for (String name : beans.getBeanNamesForType(CacheManager.class)) {
-            // Others are private to a library, such as that of Spring Cloud's load balancer.
+            // Others are internal to a library, such as that of Spring Cloud's load balancer.
             boolean injectable = !beans.containsBeanDefinition(name)
                     || beans.getBeanDefinition(name).isAutowireCandidate();
             if (injectable && beans.getBean(name) instanceof CacheManager manager) {
                 inspect(name, manager, seen, found);
             }
         }
-        // A CachingConfigurer may give one that is no bean.
+        // A CachingConfigurer may give one that is not a bean.
         context.getBeansOfType(CacheAspectSupport.class)
                 .values()
                 .forEach(aspect -> delegates(aspect.getCacheResolver())
@@ -115,7 +115,7 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
         return SHARED.stream().anyMatch(cacheOrManager.getClass().getName()::startsWith);
     }
 
-    /** Composite and transaction-aware managers, resolvers and tracing decorators show theirs by no method. */
+    /** Composite and transaction-aware managers, resolvers and tracing decorators do not expose their delegates. */
     static List<CacheManager> delegates(@Nullable Object owner) {
         List<CacheManager> delegates = new ArrayList<>();
         if (owner != null) {

@@ -10,10 +10,10 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
- * A cache for one caller of {@code getCache}, which finds out what a {@link #put} means. Spring calls {@code getCache} for
+ * A cache for one caller of {@code getCache}, which infers what a {@link #put} means. Spring calls {@code getCache} for
  * each call of an annotated method. So a put for an annotation is of {@code @Cacheable} if this object has missed that
- * key and done nothing else, and of {@code @CachePut} if it has done nothing. Any other put may be a load or a change. Any
- * thread.
+ * key and done nothing else, and of {@code @CachePut} if it has done nothing. Any other put may be a load or a change.
+ * Any thread.
  */
 final class P2pCache implements CacheHandle {
 
@@ -35,7 +35,7 @@ final class P2pCache implements CacheHandle {
         }
     }
 
-    /** @param created the time of {@link SharedCache#now} at which the caller asked for it */
+    /** @param created the time of {@link SharedCache#now} at which the caller requested it */
     P2pCache(TransactionalCache cache, Cache local, long created) {
         this.cache = cache;
         this.local = local;
@@ -73,7 +73,7 @@ final class P2pCache implements CacheHandle {
         return value;
     }
 
-    /** A lookup has found nothing. */
+    /** Records a cache miss. */
     void missed(Object key) {
         missed(key, cache.now(), Thread.currentThread());
     }
@@ -91,7 +91,7 @@ final class P2pCache implements CacheHandle {
         ValueWrapper wrapper = get(key);
         Object value = wrapper == null ? null : wrapper.get();
         if (wrapper != null && value == null) {
-            // The caller cannot tell it from a miss.
+            // The caller cannot distinguish it from a miss.
             missed(key);
         }
         if (value != null && type != null && !type.isInstance(value)) {

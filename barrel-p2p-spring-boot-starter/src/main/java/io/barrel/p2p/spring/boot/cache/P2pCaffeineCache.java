@@ -18,7 +18,7 @@ final class P2pCaffeineCache extends CaffeineCache implements CacheHandle {
     private final long created;
     private final boolean async;
 
-    /** Threads that share this object may each create one, which makes a put count as one in code. */
+    /** Threads that share this object may each create one, which makes a put count as programmatic. */
     private @Nullable P2pCache delegate;
 
     P2pCaffeineCache(TransactionalCache cache, CaffeineCache local) {

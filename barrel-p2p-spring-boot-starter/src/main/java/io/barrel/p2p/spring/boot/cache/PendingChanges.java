@@ -9,7 +9,7 @@ import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
- * What a transaction has done to one cache. Only the transaction sees its values before the commit. Its evictions take
+ * A transaction's changes to one cache. Only the transaction sees its values before the commit. Its evictions take
  * effect on this node at once, and again on all nodes at its end. Used by the transaction's thread.
  */
 final class PendingChanges {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keys whose values may be outdated, although they were just put. They stay for {@link #TIME_TO_LIVE}, so that a caller
- * can read what it has put. Needs no timer: each lookup evicts what is due. Any thread.
+ * can read what it has put. Needs no timer: each lookup evicts expired keys. Any thread.
  */
 final class ProvisionalKeys {
 
@@ -37,7 +37,7 @@ final class ProvisionalKeys {
     }
 
     void evictDue() {
-        // An entry leaves after its eviction, or another thread could still read the value.
+        // An entry is removed only after its eviction, or another thread could still read the value.
         for (Entry due = any ? nextDue(null) : null; due != null; due = nextDue(due)) {
             evict.accept(due.key());
         }

@@ -14,13 +14,13 @@ record Put(Object key, @Nullable Object value, Kind kind, long since) {
         LOAD,
         /** By {@code @CachePut}: other nodes evict theirs. */
         CHANGE,
-        /** In code after a miss, so a load or a change: other nodes evict theirs unless it is the same. */
+        /** Programmatic, after a miss, so a load or a change: other nodes evict theirs unless it is the same. */
         AFTER_MISS,
-        /** In code without a miss. As {@link #AFTER_MISS}, but the value is older than {@code since} by an unknown time. */
+        /** Programmatic, no miss. As {@link #AFTER_MISS}, but the value is older than {@code since} by an unknown time. */
         BLIND
     }
 
-    /** Of blind puts on one node the last wins, as in any cache: nothing tells which value is the newer one. */
+    /** Of blind puts on one node the last wins, as in any cache: it is unknown which value is newer. */
     Put withoutTransaction() {
         return kind == Kind.BLIND ? since(Long.MAX_VALUE) : this;
     }

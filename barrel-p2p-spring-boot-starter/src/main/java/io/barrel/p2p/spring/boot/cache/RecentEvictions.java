@@ -32,7 +32,7 @@ final class RecentEvictions {
      */
     record Change(long previous, long time, boolean conflict) {}
 
-    /** Takes over when all keys last changed, from the record of all caches. To be called before any change is added. */
+    /** Inherits when all keys last changed from the record of all caches. To be called before any change is added. */
     void inherit(RecentEvictions all) {
         synchronized (all) {
             local.allChanged = all.local.allChanged;
@@ -90,7 +90,7 @@ final class RecentEvictions {
     /**
      * Whether a key changed after that time.
      *
-     * @param value if not null, a change to the value with this hash is none
+     * @param value if not null, a change to the value with this hash does not count
      */
     boolean isChanged(HashedKey key, @Nullable KeyHash value, long since) {
         if (latest <= since) {

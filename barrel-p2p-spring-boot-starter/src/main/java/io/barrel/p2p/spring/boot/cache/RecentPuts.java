@@ -28,7 +28,7 @@ final class RecentPuts {
 
     /**
      * The current thread changes the cache. Returns whether it made the previous change too: then what it puts is later
-     * than that, whatever the object.
+     * than that, for any object.
      */
     synchronized boolean changed() {
         long previous = lastWriter;
@@ -42,7 +42,7 @@ final class RecentPuts {
         return last == null || last.validUntil() < CacheClock.now() ? UNKNOWN : last.time();
     }
 
-    /** A put was dropped. If the object is still put a minute later, it is no hit that is put back, but a constant. */
+    /** A put was dropped. If the object is still put a minute later, it is not a hit put back, but a constant. */
     synchronized void dropped(HashedKey key, @Nullable Object value) {
         Identity identity = Identity.of(key, value);
         LastPut last = times.get(identity);

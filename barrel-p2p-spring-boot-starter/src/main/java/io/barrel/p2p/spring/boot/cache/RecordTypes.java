@@ -11,7 +11,7 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.util.ClassUtils;
 
-/** Finds out whether a record is equal by all its components. Reflection does not tell: the class file does. */
+/** Determines whether a record is equal by all its components. Only the class file shows that. */
 final class RecordTypes extends ClassVisitor {
 
     private boolean generated;

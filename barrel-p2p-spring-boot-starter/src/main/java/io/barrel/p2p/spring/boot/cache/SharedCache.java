@@ -17,7 +17,7 @@ import org.springframework.cache.support.NoOpCache;
 
 /**
  * One cache on this node, and its exchange of evictions with other nodes. A value that was read before a change of its
- * key does not stay after it: a change is recorded before the key is removed, and the record is checked after a value was
+ * key does not survive it: a change is recorded before the key is removed, and the record is checked after a value was
  * added. Any thread.
  */
 final class SharedCache {
@@ -73,7 +73,7 @@ final class SharedCache {
         newStore.initialKeys().forEach(key -> index(hash(key)));
     }
 
-    /** A time before all changes that are still to come. To be taken before a value is read from its source. */
+    /** A time before all changes in the future. To be taken before a value is read from its source. */
     long now() {
         return recent.latest();
     }
@@ -96,7 +96,7 @@ final class SharedCache {
         }
     }
 
-    /** The store has got a value from elsewhere. Removes it if its key has changed since. */
+    /** The store has received a value from elsewhere. Removes it if its key has changed since. */
     void confirm(Object key, @Nullable Object value, long since) {
         confirm(hash(key), value, null, since);
     }

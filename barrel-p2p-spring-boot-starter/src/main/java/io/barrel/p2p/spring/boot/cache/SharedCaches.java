@@ -24,7 +24,7 @@ final class SharedCaches implements AutoCloseable {
     private final EvictionBus bus;
     private final Subscription subscription;
 
-    /** Holds no value. It is cleared with all caches, and tells those that are created later when that was. */
+    /** Holds no value. It is cleared with all caches, and passes that time to caches created later. */
     private final TransactionalCache all;
 
     // Guarded by this.
@@ -45,7 +45,7 @@ final class SharedCaches implements AutoCloseable {
     }
 
     /**
-     * Makes a store that of the cache of its name, in place of an earlier one.
+     * Binds a store to the cache of its name, replacing an earlier one.
      *
      * @throws IllegalArgumentException if the name is not valid
      */

@@ -12,7 +12,7 @@ import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
-/** Tells caches when transactions begin. Adds itself to each transaction manager, also to those that Spring Boot does not configure. */
+/** Notifies caches when transactions begin. Adds itself to each transaction manager, also to those that Spring Boot does not configure. */
 final class TransactionStartListener implements BeanPostProcessor {
 
     private static final Logger log = LoggerFactory.getLogger(P2pCaches.class);

@@ -14,7 +14,7 @@ final class TransactionalCache {
     private final InFlightLoads loads;
     private final RecentMisses misses = new RecentMisses();
 
-    /** How many transactions have pending changes. While there is none, a hit does not look for its transaction. */
+    /** How many transactions have pending changes. While there is none, a hit does not look up its transaction. */
     private final AtomicInteger transactions = new AtomicInteger();
 
     TransactionalCache(SharedCache shared) {
@@ -140,7 +140,7 @@ final class TransactionalCache {
     /**
      * Inserts a value at once, also in a transaction: callers rely on it to be atomic.
      *
-     * @param inserted asked if there was no value
+     * @param inserted called if there was no value
      */
     @Nullable
     ValueWrapper putIfAbsent(Object key, @Nullable Object value, Supplier<Put> inserted) {

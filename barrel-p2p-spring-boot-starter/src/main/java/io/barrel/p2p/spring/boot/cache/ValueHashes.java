@@ -54,7 +54,7 @@ final class ValueHashes {
     private ValueHashes() {}
 
     /**
-     * The hash of a value under a key of that class, which tells keys with the same text apart.
+     * The hash of a value under a key of that class, which distinguishes keys with the same text.
      *
      * @return null if some of its state cannot be read, if it is too large, or if it is modified in the meantime
      */
@@ -124,7 +124,7 @@ final class ValueHashes {
         return elements.spliterator().hasCharacteristics(Spliterator.ORDERED);
     }
 
-    /** The order in which a hash table iterates differs from node to node, and is no state. */
+    /** The order in which a hash table iterates differs from node to node, and is not state. */
     private void addAll(Collection<?> elements, boolean ordered) throws ReflectiveOperationException {
         text("" + elements.size());
         MessageDigest outer = digest;
@@ -156,7 +156,7 @@ final class ValueHashes {
         }
     }
 
-    /** As UTF-16, in which unpaired surrogates stay apart. */
+    /** As UTF-16, in which unpaired surrogates stay distinct. */
     private void text(String text) {
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * text.length());
         bytes.putInt(text.length()).asCharBuffer().put(text);

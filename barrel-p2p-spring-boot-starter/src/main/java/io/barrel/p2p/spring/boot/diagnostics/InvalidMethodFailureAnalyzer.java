@@ -4,7 +4,7 @@ import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Names the annotated method that cannot be called, and says what to do. */
+/** Names the annotated method that cannot be called, and suggests a remedy. */
 final class InvalidMethodFailureAnalyzer extends AbstractFailureAnalyzer<InvalidMethodException> {
 
     @Override

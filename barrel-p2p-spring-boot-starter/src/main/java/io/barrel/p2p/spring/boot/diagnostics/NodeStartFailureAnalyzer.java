@@ -4,7 +4,7 @@ import io.barrel.p2p.error.NodeStartException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says why a node could not start, and what to do: port, directories, keys, native library. */
+/** Reports why a node could not start, and what to do: port, directories, keys, native library. */
 final class NodeStartFailureAnalyzer extends AbstractFailureAnalyzer<NodeStartException> {
 
     @Override

@@ -19,7 +19,7 @@ final class ElectionWait {
 
     private static final Logger logger = LoggerFactory.getLogger(ElectionWait.class);
 
-    /** What a call waits by default beyond {@code claim.arrival-timeout}. A failover takes about six seconds. */
+    /** How long a call waits by default beyond {@code claim.arrival-timeout}. A failover takes about six seconds. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     /** While nobody leads, a method gets one warning in this time for the same kind of cause. */
@@ -51,13 +51,13 @@ final class ElectionWait {
         waiting.add(decided);
         try {
             if (!decided.isDone() && given == null && method.repeatsWithin(bound)) {
-                // Its next tick comes soon. Waiting would hold up the other tasks of the scheduler.
+                // Its next tick comes soon. Waiting would delay the other tasks of the scheduler.
                 return false;
             }
             if (stopping) {
                 decided.cancel(false);
             }
-            // The node ends the wait. This bound is for one whose time stands still, as in a test.
+            // The node ends the wait. This bound is for a node whose clock is frozen, as in a test.
             decided.get(bound.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
             led(method);
             return true;

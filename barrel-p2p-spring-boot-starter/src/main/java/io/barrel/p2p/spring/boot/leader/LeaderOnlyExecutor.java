@@ -17,8 +17,8 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elections in which this node takes part for {@link LeaderOnly} methods, and the running calls of these methods.
- * Any thread.
+ * The elections in which this node is a candidate for {@link LeaderOnly} methods, and the running calls of these
+ * methods. Any thread.
  */
 final class LeaderOnlyExecutor implements Drainable {
 
@@ -30,7 +30,7 @@ final class LeaderOnlyExecutor implements Drainable {
     private volatile @Nullable CompletableFuture<Void> finished;
 
     /**
-     * Creates an object that takes part in no election yet.
+     * Creates an executor that has joined no election yet.
      *
      * @param given the candidacies of the application, whose options apply to their elections
      */
@@ -41,9 +41,9 @@ final class LeaderOnlyExecutor implements Drainable {
     }
 
     /**
-     * Takes part in an election until the result is closed.
+     * Campaigns in an election until the result is closed.
      *
-     * @throws IllegalArgumentException if the node already takes part with options other than the defaults
+     * @throws IllegalArgumentException if the node already campaigns with options other than the defaults
      */
     Subscription enter(String election) {
         finished = null;
@@ -152,7 +152,7 @@ final class LeaderOnlyExecutor implements Drainable {
             }
         }
 
-        /** Clears the interruption, because the thread continues with other work. */
+        /** Clears the interrupt flag, because the thread continues with other work. */
         @SuppressWarnings("ResultOfMethodCallIgnored")
         synchronized void end() {
             thread = null;

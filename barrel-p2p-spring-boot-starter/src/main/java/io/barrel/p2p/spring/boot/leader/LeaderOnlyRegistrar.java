@@ -13,7 +13,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Takes part in the elections of all beans with {@link LeaderOnly} methods, including beans that were not created yet.
+ * Campaigns in the elections of all beans with {@link LeaderOnly} methods, including beans that were not created yet.
  */
 final class LeaderOnlyRegistrar extends MethodRegistrar<LeaderOnly> {
 

@@ -30,7 +30,7 @@ record LeadersDescriptor(List<Led> leaders, int total) implements OperationRespo
      * @param leader the name of the leader; null if nobody leads
      * @param term the term of the leader's fence, as text because JavaScript would round the number; null if nobody
      *     leads
-     * @param candidates the first {@value #LIMIT} nodes that take part, ordered by name
+     * @param candidates the first {@value #LIMIT} candidates, ordered by name
      */
     public record Led(
             String election,

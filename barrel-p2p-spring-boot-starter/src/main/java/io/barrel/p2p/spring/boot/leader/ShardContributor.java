@@ -5,7 +5,7 @@ import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
-/** Shows how work is divided among the nodes. */
+/** Shows how partitions are assigned to the nodes. */
 @RegisterReflectionForBinding(ShardsDescriptor.class)
 final class ShardContributor implements EndpointContributor {
 

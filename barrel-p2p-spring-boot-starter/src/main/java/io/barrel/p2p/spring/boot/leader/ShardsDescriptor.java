@@ -24,9 +24,9 @@ record ShardsDescriptor(List<Group> shards, int total) implements OperationRespo
      *
      * @param group its name
      * @param partitions how many partitions it has
-     * @param owners the first {@value #LIMIT} nodes that take part, ordered by name
+     * @param owners the first {@value #LIMIT} participating nodes, ordered by name
      * @param unowned how many partitions have no owner at the moment
-     * @param conflicting nodes that get no partitions because they take part with another number of partitions
+     * @param conflicting nodes that get no partitions because they joined with another number of partitions
      * @param acquiring how many partitions this node has whose call of {@code acquired} has not returned yet
      * @param failed the partitions that nobody serves because {@code acquired} threw on this node
      */
@@ -58,7 +58,7 @@ record ShardsDescriptor(List<Group> shards, int total) implements OperationRespo
     }
 
     /**
-     * A node that takes part.
+     * A participating node.
      *
      * @param node its name
      * @param partitions how many partitions it has

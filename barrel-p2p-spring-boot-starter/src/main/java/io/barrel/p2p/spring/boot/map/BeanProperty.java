@@ -15,7 +15,7 @@ import org.springframework.util.ReflectionUtils;
 /** A property of an object, found as Spring Boot's binder finds it: by a relaxed name, also if it is package-private. */
 record BeanProperty(Object owner, Method getter, @Nullable Method setter) {
 
-    /** The property that an element of a name stands for; null if it has no getter. */
+    /** The property that an element of a name refers to; null if it has no getter. */
     static @Nullable BeanProperty find(@Nullable Object owner, ConfigurationPropertyName name, int element) {
         if (owner == null || element >= name.getNumberOfElements()) {
             return null;

@@ -43,7 +43,7 @@ final class CopyOnWriteBinding implements ConfigurationPropertiesBindHandlerAdvi
         return live.get() == null ? parent : new Copies(parent);
     }
 
-    /** A copy of the same class; the object itself if it is no map or collection, is thread-safe, or cannot be copied. */
+    /** A copy of the same class; the object itself if it is not a map or collection, is thread-safe, or cannot be copied. */
     @SuppressWarnings({"unchecked", "rawtypes"}) // the copy gets the elements of the original
     static Object copy(Object original) {
         if (original instanceof ConcurrentMap) {

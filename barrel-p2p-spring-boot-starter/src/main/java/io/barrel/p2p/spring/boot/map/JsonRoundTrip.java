@@ -22,8 +22,8 @@ import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
 /**
- * Finds what is lost when Jackson reads an object back, and says how to fix it. Its sentences name classes only:
- * Jackson's own messages quote the content. Any thread.
+ * Finds what is lost when Jackson reads an object back, and suggests a fix. Its messages name classes only: Jackson's
+ * own messages quote the content. Any thread.
  */
 final class JsonRoundTrip {
 

@@ -23,11 +23,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
-/** What is in the maps, and how an operator changes that. */
+/** Shows the contents of the maps, and lets an operator change them. */
 @RegisterReflectionForBinding({MapsDescriptor.class, MapsDescriptor.Content.class, MapsDescriptor.Change.class})
 final class MapContributor implements EndpointContributor {
 
-    /** Text for people: what is no text has replacement characters. */
+    /** Human-readable text: invalid bytes become replacement characters. */
     private static final MapFormat<String> SHOWN = new MapFormat<>() {
 
         @Override

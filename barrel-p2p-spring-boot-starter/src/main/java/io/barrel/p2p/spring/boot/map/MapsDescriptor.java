@@ -54,7 +54,7 @@ record MapsDescriptor(List<Summary> maps, int total) implements OperationRespons
     }
 
     /**
-     * What an operator has changed.
+     * A change made by an operator.
      *
      * @param change written or removed
      */

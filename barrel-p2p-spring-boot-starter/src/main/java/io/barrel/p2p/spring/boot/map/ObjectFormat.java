@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Objects of one type, written as in messages. Any thread. */
+/** Objects of one type, serialized as in messages. Any thread. */
 final class ObjectFormat<T> implements VerifyingFormat<T> {
 
     /** How text is written if the type allows other objects too. */
@@ -76,7 +76,7 @@ final class ObjectFormat<T> implements VerifyingFormat<T> {
         try {
             return (T) convert(bytes);
         } catch (PayloadException e) {
-            // Text that was written unchanged. An object that this program cannot read must not pass for that.
+            // Text that was written unchanged. An object that this program cannot read must not be mistaken for it.
             if (mixesText() && (text == Text.VERBATIM || !beginsAsStructure(bytes))) {
                 return (T) RawPayload.text(bytes);
             }

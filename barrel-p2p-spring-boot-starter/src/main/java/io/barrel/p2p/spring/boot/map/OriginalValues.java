@@ -22,8 +22,8 @@ import org.springframework.core.CollectionFactory;
 import org.springframework.core.convert.ConversionException;
 
 /**
- * What one bean had before live properties changed it. Binding only ever sets and adds, so a removed property has to be undone. Only the
- * way along the name of a property is looked at. For one thread at a time.
+ * The values of one bean before live properties changed it. Binding only ever sets and adds, so a removed property has
+ * to be undone. Only the path of a property's name is inspected. For one thread at a time.
  */
 final class OriginalValues {
 
@@ -136,7 +136,7 @@ final class OriginalValues {
         try {
             return ApplicationConversionService.getSharedInstance().convert(text, type);
         } catch (ConversionException e) {
-            // The text goes on beyond the key.
+            // The text continues beyond the key.
             return null;
         }
     }

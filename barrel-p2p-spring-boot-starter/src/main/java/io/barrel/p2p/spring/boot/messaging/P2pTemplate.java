@@ -171,7 +171,7 @@ public final class P2pTemplate {
             String address, @Nullable Object payload, Type reply, Duration timeout) {
         MessageChecks.requireAddress(address);
         MessageChecks.requireTimeout(timeout);
-        // A copy, because some members are asked later.
+        // A copy, because some members are queried later.
         ByteBuffer copy = copy(payload);
         List<NodeId> members = roster.members().stream()
                 .filter(member -> member.status().isPresent())

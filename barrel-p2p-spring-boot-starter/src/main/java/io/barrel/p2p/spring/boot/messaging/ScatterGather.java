@@ -33,9 +33,9 @@ final class ScatterGather<T> {
     private final CompletableFuture<List<MemberReply<T>>> result = new CompletableFuture<>();
 
     /**
-     * Creates a request.
+     * Creates a scatter-gather request.
      *
-     * @param request asks one member, within the given time
+     * @param request sends the request to one member, within the given time
      * @param timeout how long all may take together
      */
     ScatterGather(
@@ -51,7 +51,7 @@ final class ScatterGather<T> {
         this.pending = new AtomicInteger(members.size());
     }
 
-    /** Asks the members. Completes with the result of each, by name. */
+    /** Sends the requests. Completes with the result of each, by name. */
     @SuppressWarnings("FutureReturnValueIgnored") // cancelling does not fail
     CompletableFuture<List<MemberReply<T>>> start() {
         if (left.isEmpty()) {
@@ -108,7 +108,7 @@ final class ScatterGather<T> {
             try {
                 return request.apply(node, Duration.ofMillis(remaining));
             } catch (RuntimeException e) {
-                // Not thrown, so that the other members are still asked.
+                // Not thrown, so that the other members are still queried.
                 return CompletableFuture.failedFuture(e);
             }
         }

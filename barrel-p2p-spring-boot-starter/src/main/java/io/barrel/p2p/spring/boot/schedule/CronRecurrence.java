@@ -21,7 +21,7 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class CronRecurrence implements Recurrence {
 
-    /** Begins the text of cron expressions, before a colon. */
+    /** The prefix of a cron recurrence's text, before a colon. */
     static final String KIND = "cron";
 
     private final String text;

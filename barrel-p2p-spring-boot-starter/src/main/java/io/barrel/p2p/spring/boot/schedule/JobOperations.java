@@ -6,7 +6,7 @@ import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Waits for operations on jobs and runs, and turns their refusals into answers of the endpoint. Any thread. */
+/** Waits for operations on jobs and runs, and turns their refusals into responses of the endpoint. Any thread. */
 final class JobOperations {
 
     private JobOperations() {}

@@ -15,7 +15,7 @@ import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
 import java.util.Map;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
-/** Shows which reminders are to come, and lets an operator cancel them, have them come at once or interrupt their handlers. */
+/** Shows pending reminders, and lets an operator cancel them, fire them at once or interrupt their handlers. */
 @RegisterReflectionForBinding({
     RemindersDescriptor.class,
     RemindersDescriptor.Content.class,

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Has the {@link ReminderListener} methods of all beans handle their topics. */
+/** Registers the {@link ReminderListener} methods of all beans for their topics. */
 final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> implements ReplicatedStateUser {
 
     /** Starts before the node, whose phase is far greater. */

@@ -39,11 +39,11 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
      * A topic.
      *
      * @param nodes the first {@value #LIMIT} nodes that handle it; if there is none, its reminders wait
-     * @param waiting how many reminders are to come, without those that are overdue
-     * @param overdue how many should have come more than a minute ago
-     * @param failed how many were given up
-     * @param overrunning how many have a handler at work that takes too long
-     * @param next when the next one comes, which has passed if one is overdue; null if there is none
+     * @param waiting how many reminders are pending, without those that are overdue
+     * @param overdue how many were due more than a minute ago
+     * @param failed how many were abandoned
+     * @param overrunning how many have a running handler that takes too long
+     * @param next when the next one fires, in the past if one is overdue; null if there is none
      */
     public record Topic(
             String topic,
@@ -69,8 +69,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
     /**
      * The reminders of a topic, without their payloads.
      *
-     * @param reminders the first {@value #LIMIT}: those that were given up, then the others in the order in which they
-     *     come
+     * @param reminders the first {@value #LIMIT}: those that were abandoned, then the others in firing order
      * @param total how many there are
      * @param lastRuns the last times that a handler ended, the latest first
      */
@@ -103,14 +102,14 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
     /**
      * A reminder.
      *
-     * @param recurrence how it repeats; null if it comes once
-     * @param next when it comes next; null if it does not come again
-     * @param runningAt the node whose handler is at work; null if none is
-     * @param attempts how many attempts the present occurrence has had
-     * @param overdue whether it should have come more than a minute ago
-     * @param failed whether it was given up
+     * @param recurrence how it repeats; null if it fires once
+     * @param next when it fires next; null if it does not fire again
+     * @param runningAt the node whose handler is running; null if none is
+     * @param attempts how many attempts the current occurrence has had
+     * @param overdue whether it was due more than a minute ago
+     * @param failed whether it was abandoned
      * @param overrunning whether its handler takes too long
-     * @param lastRun the last time that it came; null if none is known
+     * @param lastRun the last time that it fired; null if none is known
      */
     public record Entry(
             String reminder,
@@ -138,7 +137,7 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
     }
 
     /**
-     * What an operator has done.
+     * The result of an operator's action.
      *
      * @param change {@code cancelled}, {@code hurried} or {@code interrupted}
      */

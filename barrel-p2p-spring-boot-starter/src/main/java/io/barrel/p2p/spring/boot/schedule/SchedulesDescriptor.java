@@ -31,8 +31,8 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
      * @param nodes the first {@value #LIMIT} nodes that can run it, ordered by name; if there is none, it does not run
      * @param runningAt the node on which it runs now; null if it does not run
      * @param next when it runs next; null if that is never, or not known yet
-     * @param attempts how many attempts the present occurrence has had
-     * @param missed how many ticks were left out
+     * @param attempts how many attempts the current occurrence has had
+     * @param missed how many ticks were skipped
      * @param overrunning whether a run takes too long
      * @param off whether it is turned off on all nodes
      * @param pausedSince when an operator paused it; null if it is not paused
@@ -58,12 +58,12 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
             @Nullable List<Run> lastRuns)
             implements OperationResponseBody {
 
-        /** A job among all. */
+        /** A job as an entry of the list of all jobs. */
         static Scheduled of(JobStatus job) {
             return of(job, null);
         }
 
-        /** A job by itself. */
+        /** A job shown on its own. */
         static Scheduled withRuns(JobStatus job) {
             return of(job, job.lastRuns().stream().map(Run::of).toList());
         }
@@ -102,7 +102,7 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
      * @param tookMillis how long it took
      * @param attempt the number of the attempt, from 1
      * @param error the error; null if the run succeeded
-     * @param givenUp whether the occurrence was given up after this run
+     * @param givenUp whether the occurrence was abandoned after this run
      */
     public record Run(
             @Nullable String reminder,
@@ -137,9 +137,9 @@ record SchedulesDescriptor(List<Scheduled> schedules, int total) implements Oper
     }
 
     /**
-     * What an operator has done.
+     * The result of an operator's action.
      *
-     * @param change as it was asked for
+     * @param change as it was requested
      */
     public record Change(String job, String change) implements OperationResponseBody {}
 }

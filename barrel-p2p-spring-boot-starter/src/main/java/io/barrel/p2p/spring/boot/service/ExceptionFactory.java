@@ -46,7 +46,7 @@ final class ExceptionFactory {
     }
 
     /**
-     * A way to create the exception.
+     * A candidate for creating the exception.
      *
      * @param arguments the values of its parameters
      * @param told how many of them were sent

@@ -77,7 +77,7 @@ final class JsonCalls {
         }
     }
 
-    /** Callers that do not catch it have it logged, by their web server for one. */
+    /** If the caller does not catch it, it is logged, for example by its web server. */
     private static RuntimeException redacted(RuntimeException failure) {
         return Redaction.isOff() ? failure : new RedactedJsonException(ConversionFailures.redact(failure));
     }

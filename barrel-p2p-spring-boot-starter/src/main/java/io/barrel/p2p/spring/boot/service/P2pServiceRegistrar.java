@@ -50,7 +50,7 @@ final class P2pServiceRegistrar extends BeanRegistrar {
      * @param beans the beans that are searched
      * @param registry the registry, resolved only if there is a service
      * @param mapper reads arguments and writes results, resolved only if there is a service
-     * @param readiness tells whether the application accepts traffic; resolved once all singletons exist
+     * @param readiness reports whether the application accepts traffic; resolved once all singletons exist
      * @param phase the phase in which to offer services at the earliest, after everything that they need has started
      */
     P2pServiceRegistrar(

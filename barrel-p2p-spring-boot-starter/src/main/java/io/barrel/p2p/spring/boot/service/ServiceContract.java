@@ -28,7 +28,7 @@ record ServiceContract(Map<Signature, ServiceMethod> methods) {
      *
      * @param owner the bean, as the beginning of a sentence
      * @param bean its class
-     * @param type the interface that was asked for; {@code void.class} if none was
+     * @param type the interface that was requested; {@code void.class} if none was
      * @throws InvalidMethodException if they cannot be offered
      */
     static ServiceContract ofBean(String owner, Class<?> bean, Class<?> type) {

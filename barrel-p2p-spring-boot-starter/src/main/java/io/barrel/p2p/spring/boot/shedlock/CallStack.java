@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells from the stack who asks for a lock, because ShedLock does not tell its providers. */
+/** Infers from the stack who requests a lock, because ShedLock does not inform its providers. */
 final class CallStack {
 
     private static final String SCHEDULING = "org.springframework.scheduling.";
@@ -13,7 +13,7 @@ final class CallStack {
     /** Calls a method that has {@code @Scheduled}. */
     private static final String SCHEDULED_METHOD = SCHEDULING + "support.ScheduledMethodRunnable";
 
-    /** The beginnings of the names of the classes that run any task of Spring's schedulers. */
+    /** The name prefixes of the classes that run any task of Spring's schedulers. */
     private static final List<String> SCHEDULERS = List.of(
             SCHEDULING + "support.DelegatingErrorHandlingRunnable",
             SCHEDULING + "concurrent.SimpleAsyncTaskScheduler",
@@ -27,7 +27,7 @@ final class CallStack {
 
     private static final String ASYNC = "org.springframework.aop.interceptor.AsyncExecutionInterceptor";
 
-    /** Stands for a task whose method is not on the stack. */
+    /** Placeholder for a task whose method is not on the stack. */
     static final String ANY_TASK = "task";
 
     private final List<StackFrame> frames;
@@ -63,7 +63,7 @@ final class CallStack {
         return generated < 0 ? type : type.substring(0, generated);
     }
 
-    /** Whether a method with {@code @Async} calls. Who has called that is not on the stack. */
+    /** Whether a method with {@code @Async} calls. Its caller is not on the stack. */
     boolean isAsync() {
         return has(List.of(ASYNC));
     }

@@ -6,7 +6,7 @@ import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
-/** A lock that a task has taken. */
+/** A lock that a task has acquired. */
 final class HeldLock extends AbstractSimpleLock {
 
     private final Lease lease;

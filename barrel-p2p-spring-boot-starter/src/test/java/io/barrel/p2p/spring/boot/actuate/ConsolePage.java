@@ -44,7 +44,7 @@ final class ConsolePage extends Page {
                 "return [...document.querySelectorAll('.drawing .node a')].map(link => link.parentNode.dataset.node)");
     }
 
-    /** The edges between this node and its peers, each as its title says it. */
+    /** The edges between this node and its peers, each as given by its title. */
     List<String> edges() {
         return browser.strings(
                 "return [...document.querySelectorAll('.drawing line.edge')].map(edge => edge.textContent)");

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The page over a cluster that is only told: as many nodes as wanted, with any names. The first is the page's own. */
+/** The page over a cluster that is stubbed: as many nodes as wanted, with any names. The first is the page's own. */
 final class DrawnCluster implements AutoCloseable {
 
     private static final String PATH = "/actuator/p2p";

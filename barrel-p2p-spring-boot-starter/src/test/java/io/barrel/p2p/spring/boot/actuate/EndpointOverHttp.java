@@ -35,13 +35,13 @@ abstract class EndpointOverHttp {
     private final HttpClient client = HttpClient.newHttpClient();
     final MockNode mock = new MockNode();
 
-    /** Who did what to whom, as the audit events say. */
+    /** Who did what to whom, according to the audit events. */
     final List<String> audited = new CopyOnWriteArrayList<>();
 
     private final WebApplicationType type;
     private final Map<Boolean, ConfigurableApplicationContext> contexts = new HashMap<>();
 
-    /** Whether the application asked allows every operation; not unless a test says so. */
+    /** Whether the application under test allows every operation; false by default. */
     boolean unrestricted;
 
     EndpointOverHttp(WebApplicationType type) {

@@ -14,7 +14,7 @@ import java.time.ZoneOffset;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What is kept of events, and what is said of each. */
+/** Which events are kept, and how each is described. */
 class EventHistoryTests {
 
     private static final NodeId NODE = MockNode.ACTIVE;

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Whom a survey asks, how many at once, and what it makes of what they answer. */
+/** Which members the collector queries, how many at once, and how it handles their responses. */
 class TopologyCollectorTests {
 
     private static final Duration SHORT = Duration.ofMillis(100);
@@ -38,7 +38,7 @@ class TopologyCollectorTests {
         answer(0, CompletableFuture.completedFuture(List.of(new Neighbour(member(1), null, false))));
         answer(1, CompletableFuture.failedFuture(failure(MessagingFailure.UNREACHABLE)));
         answer(2, CompletableFuture.failedFuture(failure(MessagingFailure.NO_HANDLER)));
-        // As a stage that depends on another tells its failure.
+        // As a stage that depends on another reports its failure.
         answer(
                 3,
                 CompletableFuture.failedFuture(new CompletionException(new MalformedInputException("no neighbours"))));
@@ -69,7 +69,7 @@ class TopologyCollectorTests {
         assertThat(found.unanswered())
                 .hasSize(40)
                 .allMatch(member -> member.reason().equals("timeout"));
-        // The others would have been asked only once one of these had answered.
+        // The others would have been queried only once one of these had responded.
         verify(mock.node, times(TopologyCollector.MAX_CONCURRENCY)).neighbours(any(), any());
     }
 

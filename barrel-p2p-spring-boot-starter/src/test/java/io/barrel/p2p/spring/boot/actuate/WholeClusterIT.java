@@ -82,7 +82,7 @@ class WholeClusterIT extends InBrowserTest {
         });
     }
 
-    /** What the nodes themselves say of their active views. */
+    /** The active views as the nodes themselves report them. */
     private Set<String> edges() {
         Set<String> edges = new TreeSet<>();
         Stream.concat(Stream.of(application().node()), others().nodes().stream().map(TestNode::p2p))

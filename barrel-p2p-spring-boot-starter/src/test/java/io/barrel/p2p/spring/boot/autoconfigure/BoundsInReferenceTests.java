@@ -21,7 +21,7 @@ import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.util.unit.DataSize;
 
-/** A node takes each property at the bounds that docs/reference/configuration.md tells, and refuses it beyond. */
+/** A node accepts each property at the bounds that docs/reference/configuration.md gives, and refuses it beyond. */
 @Tag("long")
 class BoundsInReferenceTests {
 

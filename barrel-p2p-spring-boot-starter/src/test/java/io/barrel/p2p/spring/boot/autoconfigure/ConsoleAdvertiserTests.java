@@ -18,7 +18,7 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.StandardEnvironment;
 
-/** What the metadata of a node say of its console. */
+/** The console address in a node's metadata. */
 class ConsoleAdvertiserTests {
 
     private final MockNode mock = new MockNode();
@@ -49,7 +49,7 @@ class ConsoleAdvertiserTests {
         assertThat(metadata("barrel.p2p.metadata.note=" + "x".repeat(4080))).containsOnlyKeys("region", "note");
     }
 
-    /** What a servlet application of these properties tells. */
+    /** What a servlet application with these properties advertises. */
     private static Map<String, String> metadata(String... properties) {
         ConfigurableEnvironment environment = new StandardEnvironment();
         TestPropertyValues.of(properties).and("barrel.p2p.metadata.region=eu").applyTo(environment);

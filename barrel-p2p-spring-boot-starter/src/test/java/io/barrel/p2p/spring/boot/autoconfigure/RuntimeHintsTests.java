@@ -40,7 +40,7 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.validation.beanvalidation.MethodValidationAdapter;
 
-/** What a native image of an application would be told, by processing one as the build does. No image is built. */
+/** The native image hints of an application, by processing one as the build does. No image is built. */
 class RuntimeHintsTests {
 
     private static final RuntimeHints hints = new RuntimeHints();

@@ -19,7 +19,7 @@ final class LinkedEvictions implements Evictions, EvictionBus {
     private final List<LinkedEvictions> nodes;
     private final List<Consumer<Eviction>> subscribers = new CopyOnWriteArrayList<>();
 
-    /** What other nodes were told: keys, and "all". */
+    /** The evictions sent to other nodes: keys, and "all". */
     final List<Object> told = new CopyOnWriteArrayList<>();
 
     /** All that was published. */

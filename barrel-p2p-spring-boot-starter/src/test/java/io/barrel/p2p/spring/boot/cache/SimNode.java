@@ -87,7 +87,7 @@ final class SimNode implements AutoCloseable {
         return Objects.requireNonNull(cacheManager().getCache(CACHE));
     }
 
-    /** The one that code has asked for once. */
+    /** The one that code has requested once. */
     Cache keptCache() {
         if (kept == null) {
             kept = cache();

@@ -37,7 +37,7 @@ enum SimOperation {
     static final List<SimOperation> READS = List.copyOf(EnumSet.range(CACHEABLE, GET_WITH_LOADER));
     static final List<SimOperation> WRITES = List.copyOf(EnumSet.range(CACHE_PUT, WRITE_RESET_CACHES));
 
-    /** Whether it is a read that the cache cannot tell from a write. */
+    /** Whether it is a read that the cache cannot distinguish from a write. */
     boolean putsInCode() {
         return this == GET_LOAD_PUT || this == TYPED_GET_LOAD_PUT || this == GET_LOAD_PUT_IF_ABSENT;
     }

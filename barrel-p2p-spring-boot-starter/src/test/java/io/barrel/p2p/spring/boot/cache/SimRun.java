@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import org.springframework.dao.ConcurrencyFailureException;
 
-/** Plays a scenario up to its first fault. The database alone says what is right. */
+/** Plays a scenario up to its first fault. The database alone defines what is correct. */
 final class SimRun {
 
     /** How often all nodes may read all rows before one such pass must do without a load. */

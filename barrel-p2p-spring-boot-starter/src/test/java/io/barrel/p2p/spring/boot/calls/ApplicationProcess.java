@@ -57,7 +57,7 @@ final class ApplicationProcess implements AutoCloseable {
         return name;
     }
 
-    /** What it says, in all its lives. */
+    /** Its output, over all its incarnations. */
     Path log() {
         return Path.of("target", "calls", name.name() + ".log");
     }

@@ -142,7 +142,7 @@ class LostCallsIT {
                         .toList());
     }
 
-    /** The calls since the last look, of each kind. */
+    /** The calls since the last check, of each kind. */
     private record Seen(Customers.Calls looking, Customers.Calls taking, Customers.Calls browsing) {
 
         String figures() {

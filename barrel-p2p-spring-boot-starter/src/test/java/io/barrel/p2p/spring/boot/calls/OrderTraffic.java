@@ -24,8 +24,8 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 
 /**
- * Orders of an application, all the time: it calls the service, broadcasts, and asks all members. Counts what it read, and keeps
- * what went wrong.
+ * Orders of an application, all the time: it calls the service, broadcasts, and queries all members. Counts what it
+ * read, and keeps what went wrong.
  *
  * @param <O> an order, as the application's release knows it
  */
@@ -34,7 +34,7 @@ final class OrderTraffic<O> {
     private static final long PERIOD_MILLIS = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Faults that are written down: the first say what is wrong. */
+    /** Faults that are recorded: the first ones show what is wrong. */
     private static final int SHOWN = 20;
 
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
@@ -54,7 +54,7 @@ final class OrderTraffic<O> {
      * @param orders makes the order of a number
      * @param service calls the service, which returns what it is given
      * @param right whether an order is what its sender wrote, as far as this release knows it
-     * @param record gets a line for each life of the application, and one for each fault
+     * @param record gets a line for each incarnation of the application, and one for each fault
      */
     OrderTraffic(
             P2pTemplate template,
@@ -112,7 +112,7 @@ final class OrderTraffic<O> {
     @EventListener(ContextClosedEvent.class)
     void end() throws IOException, InterruptedException {
         clock.shutdown();
-        // An order is a call and then a question to all, each with that patience.
+        // An order is a call and then a request to all members, each with that timeout.
         if (!clock.awaitTermination(3 * PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
             faults.add("the last order takes too long");
         }
@@ -128,7 +128,7 @@ final class OrderTraffic<O> {
                 StandardOpenOption.APPEND);
     }
 
-    /** Where the faults are told that a record counts. */
+    /** Where the faults are described that a record counts. */
     static Path faultsOf(Path record) {
         return record.resolveSibling(record.getFileName() + ".faults");
     }

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
 /**
- * Three instances of an application, upgraded one after the other while each sends all what it orders. How many orders each life of
- * them read, and how many of those wrongly, is in {@code target/calls/upgrade.txt}.
+ * Three instances of an application, upgraded one after the other while each sends its orders to all. How many orders
+ * each incarnation of them read, and how many of those wrongly, is in {@code target/calls/upgrade.txt}.
  */
 class RollingUpgradeIT {
 
@@ -89,7 +89,7 @@ class RollingUpgradeIT {
         }
     }
 
-    /** A life of that release, in which it read some orders. */
+    /** An incarnation of that release, in which it read some orders. */
     private static ThrowingConsumer<String> read(String release) {
         return life -> {
             String[] words = life.split(" ", -1);

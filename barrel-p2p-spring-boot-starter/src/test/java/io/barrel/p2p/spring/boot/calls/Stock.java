@@ -7,7 +7,7 @@ interface Stock {
 
     String NAME = "stock";
 
-    /** Does no harm if it happens twice. */
+    /** Idempotent. */
     @P2pRepeatable
     String look();
 

@@ -141,7 +141,7 @@ class NodeStartFailureTests {
         assertThat(failure).as("failure of the start").isNotNull();
     }
 
-    /** Starts and stops a node and tells what it was. */
+    /** Starts and stops a node and returns what it was. */
     private NodeInfo start(String... properties) {
         try (NodeApplication application = application(properties)) {
             return application.info();

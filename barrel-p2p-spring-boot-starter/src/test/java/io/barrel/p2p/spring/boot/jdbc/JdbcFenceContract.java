@@ -59,7 +59,7 @@ abstract class JdbcFenceContract {
     private JdbcTransactionManager transactions;
     private JdbcFence fence;
 
-    /** Makes a database and tells its address. */
+    /** Creates a database and returns its address. */
     abstract String newDatabase();
 
     /** A query that counts the sessions which wait for another one. */
@@ -254,7 +254,7 @@ abstract class JdbcFenceContract {
         }
     }
 
-    /** A transaction of another thread that has done its work and waits to be told how to end. */
+    /** A transaction of another thread that has done its work and waits for the signal to commit or roll back. */
     private final class OpenTransaction {
 
         private final CountDownLatch end = new CountDownLatch(1);

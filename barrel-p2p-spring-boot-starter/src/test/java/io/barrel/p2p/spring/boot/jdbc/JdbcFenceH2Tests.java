@@ -95,7 +95,7 @@ class JdbcFenceH2Tests extends JdbcFenceContract {
                 .containsExactly(3L);
     }
 
-    /** As after a leader that wrote and died before anybody had heard of it. */
+    /** As after a leader that wrote and died before any node knew of it. */
     @Test
     void leaderThatIsRefusedLeadsAgainWithAFenceThatIsTaken(@TempDir Path directory) {
         JdbcFence fence = new JdbcFence(dataSource, new JdbcTransactionManager(dataSource));

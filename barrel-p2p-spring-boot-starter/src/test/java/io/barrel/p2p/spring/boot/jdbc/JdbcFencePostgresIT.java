@@ -95,7 +95,7 @@ class JdbcFencePostgresIT extends JdbcFenceContract {
                     refusals++;
                     held = takeOver();
                 } catch (ConcurrencyFailureException e) {
-                    // Above READ COMMITTED the database asks for another attempt.
+                    // Above READ COMMITTED the database requires a retry.
                 }
             }
             connection.destroy();
@@ -159,7 +159,7 @@ class JdbcFencePostgresIT extends JdbcFenceContract {
 
         assertThatExceptionOfType(TransactionException.class)
                 .isThrownBy(() -> fence.run(new Fence(1, node), "rollup", () -> {
-                    // Of this transaction only: the other one may stand still, too.
+                    // Of this transaction only: the other one may be stalled, too.
                     jdbc.execute("set local idle_in_transaction_session_timeout = '500ms'");
                     assertThat(CompletableFuture.runAsync(() -> fence.run(new Fence(2, node), "rollup", () -> {})))
                             .succeedsWithin(PATIENCE);

@@ -135,7 +135,7 @@ final class PostgresServer implements AutoCloseable {
         return "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=fence";
     }
 
-    /** Makes a database and tells its address. */
+    /** Creates a database and returns its address. */
     String newDatabase() {
         String name = "test" + ++databases;
         DataSource server = new DriverManagerDataSource(url("postgres"));

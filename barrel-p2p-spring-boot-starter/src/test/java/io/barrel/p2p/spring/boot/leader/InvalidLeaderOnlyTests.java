@@ -23,7 +23,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** What cannot run on the leader only stops the start, and says why. */
+/** What cannot run on the leader only fails the start, with the reason. */
 class InvalidLeaderOnlyTests {
 
     private final MockNode mock = new MockNode();

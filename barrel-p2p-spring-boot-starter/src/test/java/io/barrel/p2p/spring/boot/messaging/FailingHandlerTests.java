@@ -26,7 +26,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** What the sender and the log are told if a message cannot be handled. */
+/** What the sender receives and what is logged if a message cannot be handled. */
 @ExtendWith(OutputCaptureExtension.class)
 class FailingHandlerTests {
 

@@ -359,7 +359,7 @@ class DeclaredExceptionTests {
         }
     }
 
-    /** Tells nothing but a message that it makes itself. */
+    /** Exposes only a message that it builds itself. */
     static class NotFoundException extends Exception {
 
         private static final long serialVersionUID = 1L;

@@ -21,7 +21,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** What the caller and the log are told if a call cannot be handled. */
+/** What the caller receives and what is logged if a call cannot be handled. */
 @ExtendWith(OutputCaptureExtension.class)
 class FailingServiceTests {
 

@@ -75,7 +75,7 @@ final class LockCluster implements AutoCloseable {
         take(from).unlock();
     }
 
-    /** Makes a node the one that decides, by being the first to ask. */
+    /** Makes a node the one that decides, by being the first to send a request. */
     TestNode decider(int index) {
         TestNode node = node(index);
         assertFree(node);

@@ -20,7 +20,7 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What ShedLock asks of a provider, between real nodes. */
+/** What ShedLock requires of a provider, between real nodes. */
 @Tag("long")
 class LocksInClusterTests {
 

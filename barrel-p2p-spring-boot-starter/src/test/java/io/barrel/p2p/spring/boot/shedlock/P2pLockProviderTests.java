@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.ArgumentCaptor;
 
-/** What ShedLock asks of a provider, checked from another node than the one that holds the lock. */
+/** What ShedLock requires of a provider, checked from another node than the one that holds the lock. */
 class P2pLockProviderTests {
 
     @AutoClose

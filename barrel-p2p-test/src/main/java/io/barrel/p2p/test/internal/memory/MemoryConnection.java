@@ -262,7 +262,7 @@ final class MemoryConnection {
         }
     }
 
-    /** Closes the connection now. The part that uses it is notified soon. */
+    /** Closes the connection now. The phase that uses it is notified soon. */
     void close(CloseReason reason, String detail) {
         end(new LinkEnd(LinkEnd.By.US, reason), reason, detail);
     }

@@ -61,7 +61,7 @@ public final class MemoryHost implements NodeRuntime {
         process.resume();
     }
 
-    /** Ends the node without telling the others. Its object must still be stopped, which is silent then. */
+    /** Crashes the node without notifying the others. Its object must still be stopped, which is silent then. */
     public void crash() {
         process.kill();
         network.unbind(address);

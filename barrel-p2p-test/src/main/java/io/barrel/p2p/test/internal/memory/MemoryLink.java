@@ -43,7 +43,7 @@ final class MemoryLink implements Link {
         UP,
         /** Our goodbye is in flight; frames of the peer are still accepted. */
         LEAVING,
-        /** The peer said goodbye: all its frames have arrived, and we send none. */
+        /** The peer sent GOODBYE: all its frames have arrived, and we send none. */
         LEFT
     }
 
@@ -236,7 +236,7 @@ final class MemoryLink implements Link {
 
     private void onGoodbye(CloseReason reason) {
         if (state == State.LEAVING) {
-            // Both said goodbye at the same time, so each has received the other's last frame.
+            // Both sent GOODBYE at the same time, so each has received the other's last frame.
             onGoodbyeAck();
             return;
         }
@@ -263,7 +263,7 @@ final class MemoryLink implements Link {
         connection.loop().schedule(() -> connection.close(reason, detail), GOODBYE_MILLIS);
     }
 
-    /** The connection has ended. If this end said goodbye, that is the reason, however the connection ended. */
+    /** The connection has ended. If this end sent GOODBYE, that is the reason, however the connection ended. */
     void ended(LinkEnd end) {
         unwatch();
         confirmations.clear();

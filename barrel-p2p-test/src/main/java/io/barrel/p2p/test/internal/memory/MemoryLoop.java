@@ -33,7 +33,7 @@ final class MemoryLoop implements Loop {
         schedule(task, 0);
     }
 
-    /** Does what the interface says. Throws once the loop is closed. */
+    /** As the interface specifies. Throws once the loop is closed. */
     @Override
     public Cancellable schedule(Runnable task, long delayMillis) {
         if (closed || process.isDead()) {

@@ -231,7 +231,7 @@ final class MemoryTransport implements Transport {
         }
         if (!closed && !loop.isDead()) {
             loop.execute(() -> beginClose(reason, graceMillis));
-            // One turn more than the grace period, in which the listener is told how each link ended.
+            // One loop iteration more than the grace period, in which the listener is notified of how each link ended.
             network.time().advanceUntil(() -> closed, Duration.ofMillis(graceMillis + 1));
         }
         release();

@@ -61,7 +61,7 @@ public final class WebAnnouncer
      * @param registry the registry to announce it in
      * @param announcement what to announce
      * @param context the context whose web server is announced
-     * @param readiness tells whether the application accepts traffic
+     * @param readiness reports whether the application accepts traffic
      * @param phase the phase in which to announce at the earliest, after the start of the web servers
      */
     public WebAnnouncer(
@@ -190,7 +190,7 @@ public final class WebAnnouncer
         }
     }
 
-    /** How long callers may still choose the endpoint, which may have been withdrawn before the stop. */
+    /** How long callers may still select the endpoint, which may have been withdrawn before the stop. */
     private synchronized long restMillis() {
         return withdrawnAt == null
                 ? 0

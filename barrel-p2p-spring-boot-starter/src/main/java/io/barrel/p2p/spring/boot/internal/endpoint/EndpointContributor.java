@@ -7,6 +7,6 @@ package io.barrel.p2p.spring.boot.internal.endpoint;
 @FunctionalInterface
 public interface EndpointContributor {
 
-    /** Adds sections, operations and lines of the summary. Called once, before the endpoint answers. */
+    /** Adds sections, operations and lines of the summary. Called once, before the endpoint serves requests. */
     void contribute(EndpointOperations endpoint);
 }

@@ -13,7 +13,7 @@ import org.springframework.boot.actuate.endpoint.OperationType;
  * @param path relative to the endpoint's path; its second segment may be a variable, as in {@code trust/{node}}
  * @param name name of the operation over JMX
  * @param parameters names of its parameters, without the variable of its path
- * @param work carries out the operation; returns null if it has no result
+ * @param work executes the operation; returns null if it has no result
  */
 public record EndpointOperation(
         OperationType type,

@@ -19,7 +19,7 @@ public final class NodeCalls {
 
     private NodeCalls() {}
 
-    /** Does work that needs a running node. */
+    /** Runs work that needs a running node. */
     public static <T> T whileRunning(BarrelP2p node, Supplier<T> work) {
         if (node.node().isEmpty()) {
             throw P2pOperationException.notRunning();
@@ -46,7 +46,7 @@ public final class NodeCalls {
         }
     }
 
-    /** The answer if a map, reminder or job is not here: 404, or 503 from a running node that may just not have received it. */
+    /** The response if a map, reminder or job is unknown: 404, or 503 from a running node that may just not have received it. */
     public static P2pOperationException absent(BarrelP2p node, String error, String reason) {
         SyncState state = node.synchronization().status().state();
         if (state == SyncState.SYNCHRONIZED || state == SyncState.STOPPED) {
@@ -58,7 +58,7 @@ public final class NodeCalls {
                         + "), so it cannot tell whether that exists. Ask another node, or again later.");
     }
 
-    /** Reads the name of a node from a path. Text that cannot be a name is answered as an unknown node. */
+    /** Reads the name of a node from a path. Text that cannot be a name is treated as an unknown node. */
     public static NodeId knownNode(String name) {
         try {
             return NodeId.of(name);

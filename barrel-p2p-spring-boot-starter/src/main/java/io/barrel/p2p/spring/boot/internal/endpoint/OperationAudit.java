@@ -21,7 +21,7 @@ public final class OperationAudit {
         this.publisher = publisher;
     }
 
-    /** Does the work of a caller. Until it returns, {@link #record(String, Map)} publishes under the caller's name. */
+    /** Runs a caller's work. Until it returns, {@link #record(String, Map)} publishes under the caller's name. */
     public <T> T by(@Nullable Principal principal, Supplier<T> work) {
         caller.set(principal == null ? ANONYMOUS : principal.getName());
         try {

@@ -26,7 +26,7 @@ public final class OperationCall {
         return entry;
     }
 
-    /** Whether it came over HTTP, where the answer can be a download; false over JMX. */
+    /** Whether it came over HTTP, where the response can be a download; false over JMX. */
     public boolean isOverHttp() {
         return overHttp;
     }

@@ -11,7 +11,7 @@ import java.io.UncheckedIOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An operation of the endpoint was refused or failed. Has the HTTP status of the answer; the message is meant for the operator. */
+/** An operation of the endpoint was refused or failed. Has the HTTP status of the response; the message is meant for the operator. */
 public final class P2pOperationException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
@@ -30,7 +30,7 @@ public final class P2pOperationException extends RuntimeException {
         this.error = error;
     }
 
-    /** The caller sent something that cannot be used: 400. The word {@code error} is for programs, the reason for people. */
+    /** Invalid input: 400. The code {@code error} is machine-readable, the reason human-readable. */
     public static P2pOperationException badRequest(String error, String reason) {
         return new P2pOperationException(400, error, reason);
     }
@@ -60,7 +60,7 @@ public final class P2pOperationException extends RuntimeException {
         return unavailable("not_running", "The node is stopped.");
     }
 
-    /** Turns a failure inside the node into an answer for the operator. An unexpected failure is logged and its text is not sent. */
+    /** Turns a failure inside the node into a response for the operator. An unexpected failure is logged and its text is not sent. */
     public static P2pOperationException of(Throwable failure) {
         if (failure instanceof P2pOperationException known) {
             return known;

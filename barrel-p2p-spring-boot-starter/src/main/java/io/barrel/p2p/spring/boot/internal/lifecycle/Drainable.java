@@ -2,16 +2,16 @@ package io.barrel.p2p.spring.boot.internal.lifecycle;
 
 import java.util.concurrent.CompletionStage;
 
-/** Work that only this node does. It ends before the node leaves its cluster, for then another node begins it. Beans of this type are found. */
+/** Work exclusive to this node, drained before it leaves, as another node then takes over. Beans of this type are detected. */
 public interface Drainable {
 
     /** The node has started, for the first time or again after {@link #finish}. Does nothing by default. */
     default void begin() {}
 
     /**
-     * Lets what is under way end and begins nothing new, until the node starts again.
+     * Lets work in progress finish and starts no new work, until the node starts again.
      *
-     * @return completes when nothing is under way; at once if nothing is
+     * @return completes when nothing is in progress; at once if nothing is
      */
     CompletionStage<Void> finish();
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Fails the start of an application whose node an error has stopped for good. */
+/** Fails the start of an application whose node has failed permanently. */
 final class FailureGate {
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

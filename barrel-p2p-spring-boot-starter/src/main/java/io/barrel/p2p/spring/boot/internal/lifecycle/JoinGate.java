@@ -13,8 +13,8 @@ import org.springframework.boot.SpringApplication.AbandonedRunException;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Keeps an application unready while the contacts of its new node refuse it, so that a rollout stops instead of splitting the cluster. The
- * start waits only for their first answer; after a refusal it ends as usual, and a thread makes the application ready later.
+ * Keeps an application unready while the contacts of its new node refuse it, so that a rollout stops instead of splitting the cluster. The start waits
+ * only for their first response; after a refusal it ends as usual, and a thread makes the application ready later.
  */
 public final class JoinGate implements DisposableBean {
 
@@ -73,7 +73,7 @@ public final class JoinGate implements DisposableBean {
         }
     }
 
-    /** If the readiness is held, begins to watch for the moment to release it. */
+    /** If the readiness is held, starts polling for when to release it. */
     void afterReady() {
         if (readiness.isHeld() && !watching.getAndSet(true)) {
             readiness.publishHold();

@@ -8,21 +8,21 @@ import java.time.Duration;
 
 /** What the contacts of a new node mean for its readiness. */
 enum JoinOutcome {
-    /** It may become ready: the cluster has accepted it, or nobody answers. */
+    /** It may become ready: the cluster has accepted it, or no contact responds. */
     CLEAR,
     /** Not known yet. */
     PENDING,
-    /** The contacts that answer refuse it. */
+    /** The contacts that respond refuse it. */
     REFUSED;
 
     /**
-     * How long an outcome may be pending, and for how long after a refusal silence is no answer: as long as a look-up of contacts may take,
-     * and more than a node needs between two searches.
+     * How long an outcome may be pending, and for how long after a refusal silence is inconclusive: as long as a
+     * look-up of contacts may take, and more than a node needs between two searches.
      */
     static final Duration LONGEST = Duration.ofSeconds(10);
 
     /**
-     * Finds the present outcome.
+     * Determines the current outcome.
      *
      * @param waited the time since the last refusal, or since the wait began
      * @param wasRefused whether there has been a refusal

@@ -50,7 +50,7 @@ public final class Readiness implements ApplicationListener<AvailabilityChangeEv
         held = true;
     }
 
-    /** Tells the application's listeners that it does not accept traffic, after Spring Boot has told them that it does. */
+    /** Notifies the application's listeners that it does not accept traffic, after Spring Boot has reported that it does. */
     public void publishHold() {
         AvailabilityChangeEvent.publish(context, this, ReadinessState.REFUSING_TRAFFIC);
     }

@@ -21,7 +21,7 @@ import org.springframework.boot.CommandLineRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
 
-/** Finds out whether the beans of a context use maps, reminders or jobs. In doubt they do. Creates no bean. */
+/** Detects whether the beans of a context use maps, reminders or jobs. If in doubt, assumes so. Creates no bean. */
 final class ReplicatedStateDetector {
 
     private static final Logger log = LoggerFactory.getLogger(ReplicatedStateDetector.class);
@@ -56,7 +56,7 @@ final class ReplicatedStateDetector {
 
     boolean exists() {
         return context.getEnvironment().getProperty("spring.main.lazy-initialization", Boolean.class, false)
-                // These two are lazy: somebody has asked for them.
+                // These two are lazy: if they exist, they were requested.
                 || beans.containsSingleton("p2pMaps")
                 || beans.containsSingleton("p2pTypedReminders")
                 || users().stream().anyMatch(ReplicatedStateUser::usesState)

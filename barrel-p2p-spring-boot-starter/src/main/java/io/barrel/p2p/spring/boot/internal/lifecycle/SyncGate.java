@@ -13,8 +13,8 @@ import org.springframework.boot.SpringApplication.AbandonedRunException;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
- * Holds back the start of an application that uses maps, reminders or jobs until its node is synchronized for the first time. It waits on the
- * node's clock, so under virtual time it makes that time pass.
+ * Delays the start of an application that uses maps, reminders or jobs until its node is synchronized for the first
+ * time. It waits on the node's clock, so under virtual time it advances that time.
  */
 public final class SyncGate {
 
@@ -23,7 +23,7 @@ public final class SyncGate {
     /** How often the wait checks whether the application is being stopped. */
     private static final Duration STEP = Duration.ofMillis(100);
 
-    /** How long the runners wait if no contact answers. */
+    /** How long the runners wait if no contact responds. */
     private static final Duration SILENCE = Duration.ofSeconds(3);
 
     private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(10);
@@ -51,7 +51,7 @@ public final class SyncGate {
         return uses;
     }
 
-    /** Returns when the node is synchronized, or when no contact has answered for 3 s. */
+    /** Returns when the node is synchronized, or when no contact has responded for 3 s. */
     void beforeRunners(ConfigurableApplicationContext context) {
         pass(context, true);
     }
@@ -104,8 +104,8 @@ public final class SyncGate {
     }
 
     /**
-     * Whether a contact has answered at some time. A node catches up for 3 s after its first dial, and longer only if something has arrived, such
-     * as the beginning of a handshake that a busy machine is slow to complete.
+     * Whether a contact has ever responded. A node catches up for 3 s after its first dial, and longer only if
+     * something has arrived, such as the beginning of a handshake that a busy machine is slow to complete.
      */
     private boolean hasAnswer(SyncStatus status, Duration waited) {
         return status.state() != SyncState.WAITING
@@ -125,7 +125,7 @@ public final class SyncGate {
         return node.node().filter(NodeInfo::catchingUp).isPresent();
     }
 
-    /** Waits for one step; whether the node is synchronized. */
+    /** Waits for one step; returns whether the node is synchronized. */
     private boolean step(ConfigurableApplicationContext context) {
         boolean done;
         try {

@@ -69,7 +69,7 @@ final class MessageObservations {
         return observation(verb, sender, "address", address).highCardinalityKeyValue("node", callee);
     }
 
-    /** Observes a broadcast until it is on its way to the neighbours. */
+    /** Observes a broadcast until it is being sent to the neighbours. */
     public CompletionStage<Void> publish(
             String topic, Map<String, String> context, Function<Map<String, String>, CompletionStage<Void>> publish) {
         return observe(Kind.PRODUCER, context, sender -> observation("publish", sender, "topic", topic), publish);
@@ -116,7 +116,7 @@ final class MessageObservations {
     /** Callbacks on the result run in the scope of the observation. */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
     private <T> CompletionStage<T> followed(Observation observation, CompletionStage<T> sent) {
-        // Of the class of what was sent, which decides what happens when somebody waits for it.
+        // Same class as the future of the send, which determines how waiting for it behaves.
         CompletableFuture<T> result = sent.toCompletableFuture().newIncompleteFuture();
         sent.whenComplete((value, failure) -> {
             try {

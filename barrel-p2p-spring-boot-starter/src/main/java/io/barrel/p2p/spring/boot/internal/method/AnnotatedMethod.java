@@ -71,7 +71,7 @@ public final class AnnotatedMethod {
         return AsyncMethods.isAsync(beans, bean, target, method);
     }
 
-    /** Whether its bean has a proxy with that advice; also said of a bean that is not made yet. */
+    /** Whether its bean has a proxy with that advice; also works for a bean that is not created yet. */
     public boolean isAdvisedBy(Class<? extends Advice> advice) {
         Object made = beans.getSingleton(bean);
         if (made == null || made instanceof FactoryBean) {

@@ -22,7 +22,7 @@ final class AsyncMethods {
         return !fits && isAsync(beans, bean, target, method);
     }
 
-    /** Whether a method is run so. */
+    /** Whether a method is asynchronous. */
     static boolean isAsync(ConfigurableBeanFactory beans, String bean, Class<?> target, Method method) {
         if (!TargetInvoker.overrides(target, method)) {
             return false;

@@ -11,7 +11,7 @@ import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 import org.springframework.validation.method.ParameterValidationResult;
 
-/** Words the violations of constraints without the rejected values, unless values are shown. */
+/** Formats constraint violations without the rejected values, unless values are shown. */
 final class ConstraintMessages {
 
     /** By name, because Jakarta Validation is not a dependency of the starter. */

@@ -16,14 +16,14 @@ import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.impl.TypeWrappedSerializer;
 
 /**
- * Writes objects whose class does not tell the type of their elements, such as lists. Jackson writes the subtype of an element only if it
- * knows the element type of the list.
+ * Writes objects whose class does not reveal the type of their elements, such as lists. Jackson writes the subtype of
+ * an element only if it knows the element type of the list.
  */
 final class ErasedTypes {
 
     private ErasedTypes() {}
 
-    /** Whether a type is a raw generic class, which does not tell the type of its elements. */
+    /** Whether a type is a raw generic class, which does not reveal the type of its elements. */
     static boolean isErased(Type type) {
         return type instanceof Class<?> raw && raw.getTypeParameters().length > 0;
     }
@@ -46,7 +46,7 @@ final class ErasedTypes {
         }
     }
 
-    /** Finds out whether a type has subtypes, and is then replaced by the serializer that writes it. */
+    /** Checks whether a type has subtypes, and is then replaced by the serializer that writes it. */
     private static final class Told extends ValueSerializer<Object> {
 
         private final JavaType type;

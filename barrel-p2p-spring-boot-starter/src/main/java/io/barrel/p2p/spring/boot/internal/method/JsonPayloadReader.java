@@ -65,8 +65,8 @@ final class JsonPayloadReader {
     }
 
     /**
-     * Reads a payload. If that fails, it may have unknown values and is read again without them. Doing this only after a failure keeps a
-     * null that was sent apart from one that replaces an unknown value.
+     * Reads a payload. If that fails, it may have unknown values and is read again without them. Doing this only after
+     * a failure distinguishes a null that was sent from one that replaces an unknown value.
      */
     @Nullable
     Object read(ByteBuffer payload) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.MDC;
 
-/** Calls methods to answer messages. If a call fails, this is logged, and the reply fails with the same exception. */
+/** Calls methods to reply to messages. A failed call is logged, and the reply fails with the same exception. */
 public final class MessageResponder {
 
     /** The empty reply. */
@@ -21,7 +21,7 @@ public final class MessageResponder {
 
     private final Logger logger;
 
-    /** Creates answers that log failures to the given logger. */
+    /** Creates a responder that logs failures to the given logger. */
     public MessageResponder(Logger logger) {
         this.logger = logger;
     }
@@ -56,7 +56,7 @@ public final class MessageResponder {
         return answer.result();
     }
 
-    /** Completes the answer in any case. Otherwise the sender would wait until its timeout. */
+    /** Completes the reply in any case. Otherwise the sender would wait until its timeout. */
     private void complete(Answer answer, @Nullable Object value, @Nullable Throwable failure) {
         Throwable reason = failure;
         if (reason instanceof CompletionException && reason.getCause() != null) {
@@ -76,7 +76,7 @@ public final class MessageResponder {
     }
 
     /**
-     * Answers a message that cannot be read.
+     * Replies to a message that cannot be read.
      *
      * @param taker name of the method or bean that cannot accept it
      */

@@ -37,7 +37,7 @@ public interface ReplyReader<T> {
     @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
     static <T> CompletableFuture<@Nullable T> from(
             CompletionStage<ByteBuffer> request, ReplyReader<T> reading, UnaryOperator<Throwable> failing) {
-        // Of the class of the request, which decides what happens when somebody waits for it.
+        // Same class as the request's future, which determines how waiting for it behaves.
         CompletableFuture<@Nullable T> result = request.toCompletableFuture().newIncompleteFuture();
         request.whenComplete((reply, failure) -> {
             if (failure != null) {

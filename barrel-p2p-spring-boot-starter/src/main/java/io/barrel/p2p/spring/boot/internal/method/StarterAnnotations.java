@@ -6,14 +6,14 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds out quickly which classes have no annotation of the starter. Most beans of an application have none, and to look for each annotation in each of them
- * would take long. Any thread.
+ * Determines quickly which classes have no annotation of the starter. Most beans of an application have none, and
+ * scanning each of them for each annotation would be slow. Any thread.
  */
 public final class StarterAnnotations {
 
     private static final String OURS = "io.barrel.p2p.spring.boot.";
 
-    /** Of the class itself, without those that it inherits. */
+    /** Declared on the class itself, not inherited. */
     private static final ClassValue<Boolean> DECLARED = new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {

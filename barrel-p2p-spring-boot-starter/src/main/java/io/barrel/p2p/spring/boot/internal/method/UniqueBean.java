@@ -18,7 +18,7 @@ public final class UniqueBean {
     /**
      * Returns the bean.
      *
-     * @param who who needs it, as the beginning of a sentence
+     * @param who the dependent, as the beginning of a sentence
      * @param bean gets it from Spring
      * @return null if there is none
      * @throws InvalidMethodException if there are several beans of its type, or of one that it depends on, and none is primary

@@ -32,9 +32,9 @@ final class UnknownValues {
     private UnknownValues() {}
 
     /**
-     * The same mapper, but an unknown value becomes null or the default of its enum, and is left out of arrays, collections and maps. If
-     * these may have unknown values, nulls are left out, too, because Jackson cannot tell the two apart. Values that another node only
-     * writes in another way, because of other settings, are read as known ones.
+     * The same mapper, but an unknown value becomes null or the default of its enum, and is left out of arrays, collections and maps. If these may
+     * have unknown values, nulls are left out, too, because Jackson cannot distinguish the two. Values that another node only writes in another way,
+     * because of other settings, are read as known ones.
      */
     static JsonMapper leftOutBy(JsonMapper mapper) {
         return mapper.rebuild()

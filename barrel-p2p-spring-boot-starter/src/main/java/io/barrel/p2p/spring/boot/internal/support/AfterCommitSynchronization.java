@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Does something after the commit of a transaction. Used by one thread until the transaction has ended. */
+/** Runs an action after the commit of a transaction. Used by one thread until the transaction has ended. */
 final class AfterCommitSynchronization<T> implements TransactionSynchronization {
 
     private final String what;

@@ -14,7 +14,7 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
 
-/** Says where a conversion failed and which type was expected, without the value. Any thread. */
+/** Reports where a conversion failed and which type was expected, without the value. Any thread. */
 public final class ConversionFailures {
 
     private static final boolean JACKSON =
@@ -37,7 +37,7 @@ public final class ConversionFailures {
         return JACKSON ? Json.details(failure) : "";
     }
 
-    /** Apart, because Jackson may be missing. */
+    /** A separate class, because Jackson may be missing. */
     private static final class Json {
 
         static String details(Throwable failure) {

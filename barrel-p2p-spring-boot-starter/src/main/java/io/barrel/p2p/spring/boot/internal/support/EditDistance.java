@@ -5,7 +5,7 @@ public final class EditDistance {
 
     private EditDistance() {}
 
-    /** How many characters must be inserted, removed or replaced to make one text of the other. */
+    /** How many characters must be inserted, removed or replaced to turn one string into the other. */
     public static int between(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

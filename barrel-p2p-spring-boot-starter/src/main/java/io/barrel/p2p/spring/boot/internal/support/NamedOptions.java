@@ -143,7 +143,7 @@ public final class NamedOptions<T extends Record>
         return names;
     }
 
-    /** The properties that fit a name, the one that wins first. */
+    /** The properties that fit a name, highest precedence first. */
     private List<OptionProperty> candidates(String name) {
         return properties.stream()
                 .filter(property -> property.fits(name))

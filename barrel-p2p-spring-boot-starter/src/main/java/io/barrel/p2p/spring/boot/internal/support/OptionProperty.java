@@ -39,7 +39,7 @@ record OptionProperty(
         NONE
     }
 
-    /** All properties below a prefix. Spring Boot's own view of them has lost the colons and cannot tell some names apart. */
+    /** All properties below a prefix. Spring Boot's own view of them has lost the colons and cannot distinguish some names. */
     static List<OptionProperty> below(ConfigurableEnvironment environment, String prefix, Collection<String> options) {
         List<OptionProperty> found = new ArrayList<>();
         int precedence = 0;
@@ -116,7 +116,7 @@ record OptionProperty(
         return match(candidate) != Match.NONE;
     }
 
-    /** The number of typing errors that would explain the difference to a name, apart from case and punctuation. */
+    /** The number of typos that would explain the difference to a name, apart from case and punctuation. */
     int distance(String candidate) {
         return EditDistance.between(letters(name), letters(candidate));
     }

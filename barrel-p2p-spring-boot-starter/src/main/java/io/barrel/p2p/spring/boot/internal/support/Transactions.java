@@ -13,7 +13,7 @@ public final class Transactions {
 
     private final Logger logger;
 
-    /** Creates it for a caller that logs failures after a commit to the given logger. */
+    /** Creates an instance that logs failures after a commit to the given logger. */
     public Transactions(Logger logger) {
         this.logger = logger;
     }
@@ -24,9 +24,9 @@ public final class Transactions {
     }
 
     /**
-     * Does something after the commit of the current thread's transaction, or at once if there is none.
+     * Runs an action after the commit of the current thread's transaction, or at once if there is none.
      *
-     * @param what what is done, as messages name it, such as {@code publish to news}
+     * @param what the action, as messages name it, such as {@code publish to news}
      * @return the result of the action; fails with {@link java.util.concurrent.CancellationException} if there is no commit
      */
     public <T> CompletionStage<T> afterCommit(String what, Supplier<CompletionStage<T>> action) {
@@ -35,7 +35,7 @@ public final class Transactions {
                 : action.get();
     }
 
-    /** Logged, because it is too late for a rollback and most callers do not look at the result. */
+    /** Logged, because it is too late for a rollback and most callers do not check the result. */
     private void failed(String what, Throwable failure) {
         logger.atWarn().setCause(failure).log("The transaction was committed, but this node could not {}", what);
     }

@@ -316,7 +316,7 @@ class GrownPayloadTests {
 
     record Pair(@Nullable Animal first, Animal second) {}
 
-    /** Says by itself what may be in the list. */
+    /** Declares itself what may be in the list. */
     record Mixed(
             @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
             @JsonSubTypes(@JsonSubTypes.Type(value = Circle.class, name = "circle"))
