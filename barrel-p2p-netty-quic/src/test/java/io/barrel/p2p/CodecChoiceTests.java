@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.error.NodeStartException;
-import io.barrel.p2p.transport.quic.QuicTransportProvider;
+import io.barrel.p2p.internal.io.quic.QuicTransportProvider;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
