@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Writes to nodes and records what they acknowledge, so that nodes are judged by that and not by each other. Any thread. */
 final class AcknowledgedWrites {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(5);
 
     /** Well below the number of changes that may wait on a node. */
     private static final int BATCH = 2_000;
@@ -35,7 +35,7 @@ final class AcknowledgedWrites {
                     .map(key -> change.apply(key).toCompletableFuture())
                     .toArray(CompletableFuture<?>[]::new);
             CompletableFuture.allOf(batch)
-                    .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    .orTimeout(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .join();
         }
     }

@@ -34,9 +34,9 @@ class AdmissionTests extends LocalNodesTest {
 
     private static final NodeId B = NodeId.of("b@test");
 
-    private final List<Candidate> asked = new CopyOnWriteArrayList<>();
+    private final List<Candidate> candidates = new CopyOnWriteArrayList<>();
     private final AdmissionPolicy nobodyNamedB = candidate -> {
-        asked.add(candidate);
+        candidates.add(candidate);
         return !candidate.node().equals(B);
     };
 
@@ -47,7 +47,7 @@ class AdmissionTests extends LocalNodesTest {
         LocalNode b = start("b", to(a));
 
         awaitRejected(a, b);
-        assertThat(asked).allMatch(Candidate::incoming);
+        assertThat(candidates).allMatch(Candidate::incoming);
         assertThat(a.p2p.trustStore().pins()).isEmpty();
         assertThat(b.p2p.trustStore().pins()).isEmpty();
         assertStillServes(a);
@@ -60,7 +60,7 @@ class AdmissionTests extends LocalNodesTest {
         LocalNode a = start("a", policies(nobodyNamedB).andThen(to(b))::apply);
 
         awaitRejected(a, b);
-        assertThat(asked).noneMatch(Candidate::incoming);
+        assertThat(candidates).noneMatch(Candidate::incoming);
         assertThat(a.p2p.trustStore().pins()).isEmpty();
         assertStillServes(a);
     }
@@ -78,7 +78,7 @@ class AdmissionTests extends LocalNodesTest {
     }
 
     @Test
-    void policyThatDoesNotAnswerInTimeRefusesAndBothEndsSaySo() {
+    void policyThatTimesOutRefusesAndBothEndsReportIt() {
         CountDownLatch never = new CountDownLatch(1);
         UnaryOperator<BarrelP2pConfig.Builder> slow = policies(candidate -> {
             try {
@@ -99,15 +99,15 @@ class AdmissionTests extends LocalNodesTest {
     }
 
     @Test
-    void policySeesWhatThePeerSaysAndIsAskedOnBothEnds() {
-        LocalNode a = start("a", policies(nobodyNamedB, candidate -> asked.add(candidate)));
+    void policySeesWhatThePeerClaimsAndIsCalledOnBothEnds() {
+        LocalNode a = start("a", policies(nobodyNamedB, candidate -> candidates.add(candidate)));
         LocalNode c = start(
                 "c",
-                to(a).andThen(policies(candidate -> asked.add(candidate)))
+                to(a).andThen(policies(candidate -> candidates.add(candidate)))
                         .andThen(builder -> builder.metadata(Map.of("region", "eu", "role", "worker")))::apply);
         awaitPeers(a, c);
 
-        assertThat(asked).filteredOn(Candidate::incoming).hasSize(2).allSatisfy(candidate -> {
+        assertThat(candidates).filteredOn(Candidate::incoming).hasSize(2).allSatisfy(candidate -> {
             assertThat(candidate.node()).isEqualTo(c.name);
             assertThat(candidate.publicKey().fingerprint())
                     .isEqualTo(c.p2p.node().orElseThrow().fingerprint());
@@ -116,7 +116,7 @@ class AdmissionTests extends LocalNodesTest {
             assertThat(candidate.metadata()).isEqualTo(Map.of("region", "eu", "role", "worker"));
             assertThat(candidate.assurance()).isEqualTo(Assurance.IDENTITY);
         });
-        assertThat(asked)
+        assertThat(candidates)
                 .filteredOn(candidate -> !candidate.incoming())
                 .singleElement()
                 .satisfies(candidate -> {
@@ -158,7 +158,7 @@ class AdmissionTests extends LocalNodesTest {
 
         await().atMost(30, TimeUnit.SECONDS).until(() -> shuffles(a) + shuffles(b) >= before + 8);
 
-        assertThat(asked)
+        assertThat(candidates)
                 .filteredOn(candidate -> candidate.node().equals(B))
                 .as("one dial of each to the other at most, and one that crossed it")
                 .hasSizeBetween(1, 3);

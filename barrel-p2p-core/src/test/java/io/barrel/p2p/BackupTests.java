@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** Backups of real nodes, and the files beside their stores. */
 class BackupTests extends BackupsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private void restore(BackupFile backup, String node) throws IOException {
         Files.copy(
@@ -55,7 +55,7 @@ class BackupTests extends BackupsTest {
                 acknowledged.incrementAndGet();
             }
         });
-        await().atMost(PATIENCE).until(() -> acknowledged.get() > 20);
+        await().atMost(AWAIT_TIMEOUT).until(() -> acknowledged.get() > 20);
         int before = acknowledged.get();
         BackupFile backup = node.backups().backup();
         writing.set(false);

@@ -34,10 +34,10 @@ class BroadcastTests extends LocalNodesTest {
         return List.of(a, b, c);
     }
 
-    private static List<byte[]> hear(LocalNode node) {
-        List<byte[]> heard = new CopyOnWriteArrayList<>();
-        node.p2p.gossip().subscribe(TOPIC, broadcast -> heard.add(bytes(broadcast)));
-        return heard;
+    private static List<byte[]> subscribe(LocalNode node) {
+        List<byte[]> received = new CopyOnWriteArrayList<>();
+        node.p2p.gossip().subscribe(TOPIC, broadcast -> received.add(bytes(broadcast)));
+        return received;
     }
 
     private static byte[] bytes(Broadcast broadcast) {
@@ -49,7 +49,7 @@ class BroadcastTests extends LocalNodesTest {
     @Test
     void largestBroadcastsReachEveryNodeOnceAndWhole() {
         List<LocalNode> all = three();
-        List<List<byte[]>> heard = all.stream().map(BroadcastTests::hear).toList();
+        List<List<byte[]>> received = all.stream().map(BroadcastTests::subscribe).toList();
         byte[] largest = new byte[1 << 20];
         new Random(1).nextBytes(largest);
 
@@ -59,8 +59,8 @@ class BroadcastTests extends LocalNodesTest {
         }
 
         await().untilAsserted(() ->
-                assertThat(heard).allSatisfy(node -> assertThat(node).hasSize(12)));
-        assertThat(heard)
+                assertThat(received).allSatisfy(node -> assertThat(node).hasSize(12)));
+        assertThat(received)
                 .allSatisfy(node -> assertThat(node)
                         .allSatisfy(payload -> assertThat(payload).isEqualTo(largest)));
     }
@@ -68,27 +68,27 @@ class BroadcastTests extends LocalNodesTest {
     @Test
     void whatIsTooLargeIsRefusedAtTheCallerAndHarmsNothing() {
         List<LocalNode> all = three();
-        List<byte[]> heard = hear(all.get(2));
+        List<byte[]> received = subscribe(all.get(2));
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> all.get(0).p2p.gossip().publish(TOPIC, new byte[(1 << 20) + 1]))
                 .withMessageContaining("1048576");
         all.get(0).p2p.gossip().publish(TOPIC, new byte[] {7});
 
-        await().untilAsserted(() -> assertThat(heard).containsExactly(new byte[] {7}));
+        await().untilAsserted(() -> assertThat(received).containsExactly(new byte[] {7}));
     }
 
     @Test
     void contextReachesEveryListener() {
         List<LocalNode> all = three();
-        List<Map<String, String>> heard = new CopyOnWriteArrayList<>();
-        all.forEach(node -> node.p2p.gossip().subscribe(TOPIC, broadcast -> heard.add(broadcast.context())));
+        List<Map<String, String>> received = new CopyOnWriteArrayList<>();
+        all.forEach(node -> node.p2p.gossip().subscribe(TOPIC, broadcast -> received.add(broadcast.context())));
         Map<String, String> context = Map.of("traceparent", "00-1-2-01", "ü", "");
 
         all.get(1).p2p.gossip().publish(TOPIC, ByteBuffer.allocate(1), context);
         all.get(2).p2p.gossip().publish(TOPIC, ByteBuffer.allocate(1));
 
-        await().untilAsserted(() -> assertThat(heard)
+        await().untilAsserted(() -> assertThat(received)
                 .hasSize(6)
                 .containsOnly(context, Map.of())
                 .filteredOn(context::equals)
@@ -119,7 +119,7 @@ class BroadcastTests extends LocalNodesTest {
             thrown.add((int) broadcast.payload().get(0));
             throw new IllegalStateException("from the test");
         });
-        List<byte[]> heard = hear(all.get(2));
+        List<byte[]> received = subscribe(all.get(2));
 
         try (LogCapture logs = new LogCapture("io.barrel.p2p.gossip.Subscriber")) {
             for (byte number = 0; number < 3; number++) {
@@ -131,7 +131,7 @@ class BroadcastTests extends LocalNodesTest {
                         .succeedsWithin(Duration.ofSeconds(20));
             }
 
-            await().untilAsserted(() -> assertThat(heard).hasSize(3));
+            await().untilAsserted(() -> assertThat(received).hasSize(3));
             await().untilAsserted(() -> assertThat(thrown).containsExactly(0, 1, 2));
             await().untilAsserted(() -> assertThat(logs.messages(Level.ERROR))
                     .hasSize(3)
@@ -143,7 +143,7 @@ class BroadcastTests extends LocalNodesTest {
     void subscriptionOutlivesARestartAndAStoppedNodeSaysSo() {
         List<LocalNode> all = three();
         LocalNode restarted = all.get(2);
-        List<byte[]> heard = hear(restarted);
+        List<byte[]> received = subscribe(restarted);
 
         restarted.p2p.stop();
         assertThat(restarted.p2p.gossip().publish(TOPIC, new byte[1]).toCompletableFuture())
@@ -168,7 +168,7 @@ class BroadcastTests extends LocalNodesTest {
                 .isEqualTo(MemberStatus.ALIVE));
         all.get(0).p2p.gossip().publish(TOPIC, new byte[] {1});
 
-        await().untilAsserted(() -> assertThat(heard).hasSize(1));
+        await().untilAsserted(() -> assertThat(received).hasSize(1));
         await().untilAsserted(() -> {
             assertThat(all.get(0).events)
                     .filteredOn(MemberDown.class::isInstance)

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An authenticated node over real QUIC that sends false data: contained, counted and logged. */
 class ByzantineMemberTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final String SERVICES = "barrel_p2p:services";
     private static final NodeId LIAR = NodeId.of("liar@test");
     private static final int LARGEST = 1 << 20;
@@ -61,7 +61,7 @@ class ByzantineMemberTests {
                         .build(),
                 lies);
         liar.start();
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> lies.isLinked(victim.name)
                         && victim.p2p.roster().count(MemberStatus.ALIVE) == 3
                         && bystander.p2p.roster().count(MemberStatus.ALIVE) == 3);
@@ -82,8 +82,8 @@ class ByzantineMemberTests {
             broadcast(1, SERVICES, ByteBuffer.wrap(new byte[] {-1, -1, -1}));
             broadcast(2, SERVICES, ReplicaCodec.encodeEntries(List.of(junk)));
 
-            await().atMost(PATIENCE).until(() -> count("barrel.p2p.refused", "refusal", "malformed") == 2);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT).until(() -> count("barrel.p2p.refused", "refusal", "malformed") == 2);
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(log.warnings())
                             .anyMatch(line -> line.startsWith(
                                     "Refused from liar@test: a broadcast to " + SERVICES + ": not entries")));
@@ -92,7 +92,7 @@ class ByzantineMemberTests {
         MessageHandler echo = MessageHandler.replying(message -> message.payload());
         bystander.p2p.services().register("prices", Map.of(), echo);
         liar.services().register("truth", Map.of(), echo);
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(victim.p2p.services().services()).isEqualTo(Set.of("prices", "truth")));
         assertThat(lies.isLinked(victim.name)).isTrue();
@@ -103,9 +103,9 @@ class ByzantineMemberTests {
         try (LogCapture log = new LogCapture("io.barrel.p2p.engine.Overlay")) {
             broadcast(1, "prices", ByteBuffer.allocate(LARGEST + 1));
 
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> count("barrel.p2p.messages", "type", "gossip", "outcome", "malformed") == 1);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(log.warnings()).anyMatch(line -> line.startsWith("Closing the link to ")));
         }
@@ -115,9 +115,9 @@ class ByzantineMemberTests {
         assertThat(bystander
                         .p2p
                         .messaging()
-                        .request(victim.name, "echo", payload, PATIENCE)
+                        .request(victim.name, "echo", payload, AWAIT_TIMEOUT)
                         .toCompletableFuture())
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(AWAIT_TIMEOUT)
                 .isEqualTo(payload);
         assertThat(victim.activePeers()).contains(bystander.name);
     }

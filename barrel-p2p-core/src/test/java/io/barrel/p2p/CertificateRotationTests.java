@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes rotate their certificates under load, over real QUIC. */
 class CertificateRotationTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
     private static final int NODES = 3;
     private static final int ROTATIONS = 4;
 
@@ -72,14 +72,14 @@ class CertificateRotationTests extends LocalNodesTest {
 
     private void call(LocalNode from, LocalNode to) {
         for (int number = 0; !done.get(); number++) {
-            ByteBuffer said = ByteBuffer.allocate(256).putInt(0, number);
+            ByteBuffer sent = ByteBuffer.allocate(256).putInt(0, number);
             try {
                 ByteBuffer reply = from.p2p
                         .messaging()
-                        .request(to.name, "from-" + from.name, said, Duration.ofSeconds(30))
+                        .request(to.name, "from-" + from.name, sent, Duration.ofSeconds(30))
                         .toCompletableFuture()
                         .join();
-                if (reply.equals(said)) {
+                if (reply.equals(sent)) {
                     answered.increment();
                 } else {
                     failures.add("another reply from " + to.name);
@@ -105,10 +105,10 @@ class CertificateRotationTests extends LocalNodesTest {
                 assertThat(result.restartRequired()).isFalse();
             }
             long before = answered.sum();
-            await().atMost(PATIENCE).until(() -> answered.sum() > before + 500);
+            await().atMost(AWAIT_TIMEOUT).until(() -> answered.sum() > before + 500);
         }
 
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.p2p.connections())
                                 .hasSize(NODES - 1)

@@ -178,7 +178,7 @@ class ClusterTests extends LocalNodesTest {
     }
 
     @Test
-    void joinThroughNobodyFailsAndSaysWhom() {
+    void joinThroughNobodyFailsAndNamesTheContact() {
         LocalNode a = start("a");
 
         assertThat(a.p2p.membership().join("127.0.0.1:9").toCompletableFuture())

@@ -16,22 +16,22 @@ import org.junit.jupiter.api.Test;
 /** Evictions among nodes on loopback. */
 class EvictionsTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final KeyHash KEY = KeyHash.of("apple");
 
     /** What a cache was notified of: its key, or "all". */
     private static final class Cache implements EvictionListener {
 
-        private final List<Object> told = new CopyOnWriteArrayList<>();
+        private final List<Object> notified = new CopyOnWriteArrayList<>();
 
         @Override
         public void evicted(KeyHash key) {
-            told.add(key);
+            notified.add(key);
         }
 
         @Override
         public void evictedAll() {
-            told.add("all");
+            notified.add("all");
         }
     }
 
@@ -48,14 +48,14 @@ class EvictionsTests extends LocalNodesTest {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         nodes.get(0).p2p.metrics().bindTo(registry);
 
-        assertThat(nodes.get(0).p2p.evictions().evict("prices", KEY)).succeedsWithin(PATIENCE);
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            assertThat(caches.get(1).told).containsExactly(KEY);
-            assertThat(caches.get(2).told).containsExactly(KEY);
+        assertThat(nodes.get(0).p2p.evictions().evict("prices", KEY)).succeedsWithin(AWAIT_TIMEOUT);
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
+            assertThat(caches.get(1).notified).containsExactly(KEY);
+            assertThat(caches.get(2).notified).containsExactly(KEY);
         });
         nodes.get(2).p2p.evictions().evictAll("prices");
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(caches.get(0).told).containsExactly("all"));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(caches.get(0).notified).containsExactly("all"));
 
         assertThat(registry.get("barrel.p2p.cache.evictions")
                         .tag("origin", "here")
@@ -63,7 +63,7 @@ class EvictionsTests extends LocalNodesTest {
                         .count())
                 .isEqualTo(1);
         // Counted after the cache was notified.
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(registry.get("barrel.p2p.cache.evictions")
                                 .tag("origin", "elsewhere")
                                 .functionCounter()
@@ -78,13 +78,13 @@ class EvictionsTests extends LocalNodesTest {
     void othersReceiveWhatANodeEvictsAfterItHasLeft() {
         start(3, UnaryOperator.identity());
         List<Cache> staying = List.of(cache(1), cache(2));
-        assertThat(nodes.get(0).p2p.leave()).succeedsWithin(PATIENCE);
+        assertThat(nodes.get(0).p2p.leave()).succeedsWithin(AWAIT_TIMEOUT);
 
         nodes.get(0).p2p.evictions().evict("prices", KEY);
 
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(staying)
-                        .allSatisfy(cache -> assertThat(cache.told).contains(KEY)));
+                        .allSatisfy(cache -> assertThat(cache.notified).contains(KEY)));
     }
 
     @Test
@@ -94,12 +94,12 @@ class EvictionsTests extends LocalNodesTest {
         LocalNode later = node("later", to(first));
 
         assertThat(later.p2p.evictions().evict("prices", KEY))
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("has not started yet");
         later.start();
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(cache.told).containsExactly("all"));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(cache.notified).containsExactly("all"));
     }
 
     @Test

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Maps and reminders as JSON Lines, out of real nodes and into them. */
 class ExportTests extends BackupsTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Reminder LATER = Reminder.in(Duration.ofDays(1));
 
@@ -49,7 +49,7 @@ class ExportTests extends BackupsTest {
         Reminder hourly = Reminder.every(Duration.ofDays(3_000)).attempts(3).missed(Missed.SKIP);
         done(from.reminders().schedule("t", "again", hourly.notLaterThan(Duration.ofHours(6))));
         from.schedules().schedule("job", Recurrence.every(Duration.ofDays(1)), occurrence -> {});
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> from.backups()
                                 .export(ExportOptions.DEFAULT, OutputStream.nullOutputStream())
                                 .skipped()
@@ -64,7 +64,7 @@ class ExportTests extends BackupsTest {
         BarrelP2p second = ready(start("second", to(first)));
         assertThat(importLines(ready(first), lines, KEEP_VERSIONS).imported()).isEqualTo(5);
         assertThat(first.p2p.store().entries()).isEqualTo(5);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(export(second)).isEqualTo(lines));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(export(second)).isEqualTo(lines));
         assertThat(map(second).snapshot()).isEqualTo(Map.of("text", "Gr\u00fc\u00dfe\n\"a\"", "brief", ""));
         assertThat(reminder(second, "again").next())
                 .isEqualTo(reminder(from, "again").next());
@@ -117,7 +117,7 @@ class ExportTests extends BackupsTest {
         });
         done(from.reminders().schedule("t", "failed", Reminder.in(Duration.ZERO).attempts(1)));
         done(from.reminders().schedule("t", "running", Reminder.every(Duration.ofSeconds(1))));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> reminder(from, "failed").isFailed()
                         && reminder(from, "running").runningAt().isPresent());
         String lines = export(from);
@@ -136,7 +136,7 @@ class ExportTests extends BackupsTest {
             firstAttempt.complete(occurrence.attempt());
             runs.countDown();
         });
-        await().atMost(PATIENCE).until(() -> runs.getCount() == 0);
+        await().atMost(AWAIT_TIMEOUT).until(() -> runs.getCount() == 0);
         assertThat(firstAttempt).isCompletedWithValue(2);
         assertThat(reminder(to, "failed").isFailed()).isTrue();
         assertThat(done(to.reminders().comeNow("t", "failed"))).isTrue();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The job meters that the alerts in deploy/ rely on. */
 class JobMetersTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(40);
 
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
@@ -27,10 +27,10 @@ class JobMetersTests extends LocalNodesTest {
             throw new IllegalStateException("as it should");
         });
 
-        await().atMost(PATIENCE).until(() -> jobs("failing") == 1 && jobs("ok") == 1);
+        await().atMost(AWAIT_TIMEOUT).until(() -> jobs("failing") == 1 && jobs("ok") == 1);
         assertThat(jobs("unattended")).isZero();
         failing.close();
-        await().atMost(PATIENCE).until(() -> jobs("unattended") == 1);
+        await().atMost(AWAIT_TIMEOUT).until(() -> jobs("unattended") == 1);
     }
 
     private double jobs(String state) {

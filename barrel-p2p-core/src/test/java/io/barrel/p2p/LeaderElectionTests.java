@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class LeaderElectionTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final String ROLLUP = "rollup";
 
     private final List<Candidacy> candidacies = new ArrayList<>();
@@ -44,7 +44,7 @@ class LeaderElectionTests extends LocalNodesTest {
 
     private int awaitLeader(int... nobody) {
         List<Integer> leading = new ArrayList<>();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             leading.clear();
             for (int i = 0; i < nodes.size(); i++) {
                 if (nodes.get(i).p2p.leaders().isLeader(ROLLUP)) {
@@ -64,14 +64,14 @@ class LeaderElectionTests extends LocalNodesTest {
         nodes.get(2).p2p.subscribe(LeaderChanged.class, events::add);
         campaign();
         LocalNode leading = nodes.get(awaitLeader());
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.p2p.leaders().leader(ROLLUP))
                                 .map(Leader::node)
                                 .contains(leading.name)));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(events).containsExactly(new LeaderChanged(ROLLUP, leading.name, null)));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.get(1).p2p.leaders().elections())
                         .singleElement()
                         .satisfies(election -> {
@@ -101,14 +101,14 @@ class LeaderElectionTests extends LocalNodesTest {
     void listenerGetsTheCurrentStateAndItsChanges() {
         LocalNode node = start("n0");
         Candidacy candidacy = node.p2p.leaders().campaign(ROLLUP);
-        List<Optional<Leadership>> told = new CopyOnWriteArrayList<>();
-        candidacy.listen((@Nullable Leadership leadership) -> told.add(Optional.ofNullable(leadership)));
-        await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(told)
+        List<Optional<Leadership>> notified = new CopyOnWriteArrayList<>();
+        candidacy.listen((@Nullable Leadership leadership) -> notified.add(Optional.ofNullable(leadership)));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(notified)
                         .last()
                         .satisfies(last -> assertThat(last).isPresent()));
         candidacy.resign(Duration.ofHours(1));
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(told).last().isEqualTo(Optional.empty()));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(notified).last().isEqualTo(Optional.empty()));
         assertThat(node.p2p.leaders().isLeader(ROLLUP)).isFalse();
     }
 
@@ -118,7 +118,7 @@ class LeaderElectionTests extends LocalNodesTest {
         campaign();
         int first = awaitLeader();
         LeaderElection leaders = nodes.get(first).p2p.leaders();
-        assertThat(leaders.resign(ROLLUP, Duration.ofHours(1))).succeedsWithin(PATIENCE);
+        assertThat(leaders.resign(ROLLUP, Duration.ofHours(1))).succeedsWithin(AWAIT_TIMEOUT);
         awaitLeader(first);
         assertThatIllegalStateException()
                 .isThrownBy(() -> leaders.resign("reports", Duration.ZERO))
@@ -131,10 +131,10 @@ class LeaderElectionTests extends LocalNodesTest {
         MeterRegistry registry = new SimpleMeterRegistry();
         node.p2p.metrics().bindTo(registry);
         Candidacy candidacy = node.p2p.leaders().campaign(ROLLUP);
-        await().atMost(PATIENCE).until(() -> elections(registry, "here") == 1);
+        await().atMost(AWAIT_TIMEOUT).until(() -> elections(registry, "here") == 1);
         assertThat(elections(registry, "nobody")).isZero();
         candidacy.resign(Duration.ofHours(1));
-        await().atMost(PATIENCE).until(() -> elections(registry, "nobody") == 1);
+        await().atMost(AWAIT_TIMEOUT).until(() -> elections(registry, "nobody") == 1);
         assertThat(elections(registry, "here") + elections(registry, "elsewhere"))
                 .isZero();
     }

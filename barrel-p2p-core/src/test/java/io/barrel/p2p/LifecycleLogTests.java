@@ -51,10 +51,10 @@ class LifecycleLogTests extends LocalNodesTest {
 
     @Test
     void eachFitsAScreen() throws IOException {
-        LocalNode lonely = new LocalNode(
+        LocalNode isolated = new LocalNode(
                 base, "lonely", SECRET.andThen(builder -> builder.contactNodes(List.of("127.0.0.1:9")))::apply);
-        try (lonely) {
-            lonely.start();
+        try (isolated) {
+            isolated.start();
             start(5, SECRET);
             LocalNode watched = nodes.get(0);
             int port = port(watched);
@@ -71,9 +71,9 @@ class LifecycleLogTests extends LocalNodesTest {
                     .hasSizeLessThan(SCREEN)
                     .noneMatch(line -> line.contains(" WARN "));
 
-            int unheard = port(lonely);
-            awaitLine(lonely, unheard, "127.0.0.1:9");
-            assertThat(keep("nobody-found", lonely, unheard)).hasSizeLessThan(SCREEN / 2);
+            int unresponsivePort = port(isolated);
+            awaitLine(isolated, unresponsivePort, "127.0.0.1:9");
+            assertThat(keep("nobody-found", isolated, unresponsivePort)).hasSizeLessThan(SCREEN / 2);
         }
     }
 

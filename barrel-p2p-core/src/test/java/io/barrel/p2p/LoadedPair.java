@@ -19,12 +19,12 @@ record LoadedPair(LocalNode from, LocalNode to) implements AutoCloseable {
     private static final long GROWTH = 256 << 20;
 
     private static final int WARM_UP = 6_400;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     static LoadedPair start(Path base) throws InterruptedException {
         LocalNode to = new LocalNode(base, "to", UnaryOperator.identity()).start();
         LocalNode from = new LocalNode(base, "from", builder -> builder.contactNodes(List.of(to.contact()))).start();
-        await().atMost(PATIENCE).until(() -> from.p2p.roster().count(MemberStatus.ALIVE) == 2);
+        await().atMost(AWAIT_TIMEOUT).until(() -> from.p2p.roster().count(MemberStatus.ALIVE) == 2);
         LoadedPair pair = new LoadedPair(from, to);
         assertSound(pair.load(WARM_UP), WARM_UP);
         return pair;
@@ -39,7 +39,7 @@ record LoadedPair(LocalNode from, LocalNode to) implements AutoCloseable {
         assertThat(result.answered()).isEqualTo(requests);
         assertThat(result.outOfOrder()).isZero();
         assertThat(result.after().heap() - result.before().heap()).isLessThan(GROWTH);
-        assertThat(result.mostDirect() - result.before().direct()).isLessThan(GROWTH);
+        assertThat(result.maxDirect() - result.before().direct()).isLessThan(GROWTH);
     }
 
     @Override

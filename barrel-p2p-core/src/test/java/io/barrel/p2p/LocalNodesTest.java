@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A test with nodes on loopback, which stop after it. */
 public abstract class LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     public Path base;
@@ -59,7 +59,7 @@ public abstract class LocalNodesTest {
 
     /** Until each node knows every other. */
     final void awaitAll() {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.p2p.roster().count(MemberStatus.ALIVE))
                                 .isEqualTo(nodes.size())));
@@ -67,7 +67,7 @@ public abstract class LocalNodesTest {
 
     /** Until both have the other in their active view. */
     static void awaitPeers(LocalNode a, LocalNode b) {
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(a.activePeers()).contains(b.name);
             assertThat(b.activePeers()).contains(a.name);
         });

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Equal keys with different bytes: {@code 7} of one release is {@code 7,} in the next, which has gained a field. */
 class MapKeyFormsTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final AtomicInteger reads = new AtomicInteger();
     private final MapFormat<Integer> before = format(id -> id + "", MapKeyFormsTests::id);
@@ -59,7 +59,7 @@ class MapKeyFormsTests extends LocalNodesTest {
     }
 
     private static void done(CompletionStage<Void> change) {
-        assertThat(change.toCompletableFuture()).succeedsWithin(PATIENCE);
+        assertThat(change.toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);
     }
 
     private static <K> MapListener<K, String> copyingTo(Map<K, String> copy) {
@@ -95,7 +95,7 @@ class MapKeyFormsTests extends LocalNodesTest {
                 expected.put(key, "v" + step);
                 done(writer.put(key, "v" + step));
             }
-            await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).untilAsserted(() -> {
+            await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(5)).untilAsserted(() -> {
                 assertThat(listened).isEqualTo(expected);
                 for (ReplicatedMap<Integer, String> map : releases) {
                     assertThat(map.snapshot()).isEqualTo(expected);
@@ -123,7 +123,7 @@ class MapKeyFormsTests extends LocalNodesTest {
         assertThat(seats.get(7)).contains("later");
         assertThat(seats.snapshot()).isEqualTo(Map.of(7, "later", 8, "other"));
         assertThat(seats.size()).isEqualTo(2);
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(calls).containsOnly("later"));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(calls).containsOnly("later"));
         done(seats.remove(7));
         assertThat(raw.snapshot()).containsOnlyKeys("8");
     }

@@ -171,7 +171,7 @@ class MessageFailureTests extends MessagesTest {
                 .isEqualTo(MessagingFailure.STOPPED);
         nodes.get(1).start();
         nodes.get(1).p2p.membership().join(nodes.get(0).contact());
-        await().atMost(PATIENCE).until(() -> nodes.get(0).p2p.roster().count(MemberStatus.ALIVE) == 2);
+        await().atMost(AWAIT_TIMEOUT).until(() -> nodes.get(0).p2p.roster().count(MemberStatus.ALIVE) == 2);
         assertThat(text(get(request("echo", "y")))).isEqualTo("y");
     }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 /** For tests of messages between whole nodes over real QUIC on loopback. */
 abstract class MessagesTest extends LocalNodesTest {
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     final CountDownLatch blocked = new CountDownLatch(1);
@@ -55,7 +55,7 @@ abstract class MessagesTest extends LocalNodesTest {
 
     static <T> T get(CompletionStage<T> stage) {
         return stage.toCompletableFuture()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 

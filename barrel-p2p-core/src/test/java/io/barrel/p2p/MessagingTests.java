@@ -57,10 +57,10 @@ class MessagingTests extends MessagesTest {
         two();
         int threads = 4;
         int each = 3_000;
-        Map<String, List<Integer>> heard = new ConcurrentHashMap<>();
+        Map<String, List<Integer>> received = new ConcurrentHashMap<>();
         handling().handle("log", message -> {
             String[] words = text(message.payload()).split(" ", 3);
-            heard.computeIfAbsent(words[0], thread -> new ArrayList<>()).add(Integer.valueOf(words[1]));
+            received.computeIfAbsent(words[0], thread -> new ArrayList<>()).add(Integer.valueOf(words[1]));
             return CompletableFuture.completedFuture(message.payload());
         });
         List<CompletableFuture<Void>> senders = IntStream.range(0, threads)
@@ -82,7 +82,7 @@ class MessagingTests extends MessagesTest {
                 .toList();
         senders.forEach(MessagesTest::get);
         List<Integer> inOrder = IntStream.range(0, each).boxed().toList();
-        await().untilAsserted(() -> assertThat(heard)
+        await().untilAsserted(() -> assertThat(received)
                 .hasSize(threads)
                 .allSatisfy((thread, numbers) -> assertThat(numbers).isEqualTo(inOrder)));
     }
@@ -90,25 +90,25 @@ class MessagingTests extends MessagesTest {
     @Test
     void messagesArriveInTheOrderInWhichTheyWereSent() {
         two();
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         List<String> said =
                 IntStream.range(0, 3_000).mapToObj(Integer::toString).toList();
-        handling().handle("log", MessageHandler.consuming(message -> heard.add(text(message.payload()))));
+        handling().handle("log", MessageHandler.consuming(message -> received.add(text(message.payload()))));
         List<CompletionStage<Void>> sent = said.stream()
                 .map(line -> caller().send(there(), "log", bytes(line)))
                 .toList();
         sent.forEach(MessagesTest::get);
-        await().atMost(PATIENCE).until(() -> heard.size() == said.size());
-        assertThat(heard).isEqualTo(said);
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.size() == said.size());
+        assertThat(received).isEqualTo(said);
     }
 
     @Test
     void requestsOfManyThreadsAreAllAnsweredAndThoseOfEachInOrder() throws InterruptedException {
         two();
-        Map<String, List<Integer>> heard = new ConcurrentHashMap<>();
+        Map<String, List<Integer>> received = new ConcurrentHashMap<>();
         handling().handle("add", MessageHandler.replying(message -> {
             String[] words = text(message.payload()).split(" ", 2);
-            heard.computeIfAbsent(words[0], key -> new CopyOnWriteArrayList<>()).add(Integer.valueOf(words[1]));
+            received.computeIfAbsent(words[0], key -> new CopyOnWriteArrayList<>()).add(Integer.valueOf(words[1]));
             return bytes("" + (Integer.parseInt(words[1]) + 1));
         }));
         AtomicInteger right = new AtomicInteger();
@@ -128,8 +128,8 @@ class MessagingTests extends MessagesTest {
             thread.join();
         }
         assertThat(right).hasValue(16 * 500);
-        assertThat(heard).hasSize(16);
-        assertThat(heard.values())
+        assertThat(received).hasSize(16);
+        assertThat(received.values())
                 .allSatisfy(numbers -> assertThat(numbers).hasSize(500).isSorted());
         await().until(() -> caller().status().pending() == 0);
     }
@@ -167,18 +167,18 @@ class MessagingTests extends MessagesTest {
     @Test
     void cancelledRequestIsNotHandledIfItHasNotBegun() {
         two();
-        List<String> heard = new CopyOnWriteArrayList<>();
+        List<String> received = new CopyOnWriteArrayList<>();
         handling().handle("slow", message -> {
-            heard.add(text(message.payload()));
+            received.add(text(message.payload()));
             blocked.await();
             return CompletableFuture.completedFuture(message.payload());
         });
         CompletionStage<ByteBuffer> first = request("slow", "first");
         CompletionStage<ByteBuffer> second = request("slow", "second");
         CompletionStage<ByteBuffer> third = request("slow", "third");
-        await().atMost(PATIENCE).until(() -> !heard.isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !received.isEmpty());
         second.toCompletableFuture().cancel(true);
-        await().atMost(PATIENCE).until(() -> caller().status().pending() == 2);
+        await().atMost(AWAIT_TIMEOUT).until(() -> caller().status().pending() == 2);
         // Behind the word that it was cancelled.
         handling().handle("echo", MessageHandler.replying(message -> message.payload()));
         get(request("echo", "x"));
@@ -186,8 +186,8 @@ class MessagingTests extends MessagesTest {
         blocked.countDown();
         get(first);
         get(third);
-        await().atMost(PATIENCE).until(() -> heard.contains("fourth"));
-        assertThat(heard).containsExactly("first", "third", "fourth");
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.contains("fourth"));
+        assertThat(received).containsExactly("first", "third", "fourth");
     }
 
     @Test
@@ -221,7 +221,7 @@ class MessagingTests extends MessagesTest {
                 assertThat(text(get(from.p2p.messaging().request(to.name, "echo", bytes("" + round), TIMEOUT))))
                         .isEqualTo("" + round);
             }
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(from.p2p.connections())
                             .allSatisfy(connection ->
                                     assertThat(connection.active()).isTrue()));
@@ -266,7 +266,7 @@ class MessagingTests extends MessagesTest {
                 caller().request(nodes.get(1).name, "x", payload.putInt(size - Integer.BYTES, 2), TIMEOUT);
         payload.putInt(size - Integer.BYTES, 3);
 
-        assertThat(reply).succeedsWithin(PATIENCE);
+        assertThat(reply).succeedsWithin(AWAIT_TIMEOUT);
         assertThat(handled).containsExactly(1, 2);
         assertThat(payload.position()).isZero();
     }
@@ -292,7 +292,7 @@ class MessagingTests extends MessagesTest {
             sent.forEach(MessagesTest::get);
         }
 
-        await().atMost(PATIENCE).until(() -> kept.size() == payloads.size());
+        await().atMost(AWAIT_TIMEOUT).until(() -> kept.size() == payloads.size());
         assertThat(List.copyOf(kept)).isEqualTo(payloads);
     }
 }

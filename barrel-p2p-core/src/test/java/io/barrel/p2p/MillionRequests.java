@@ -34,7 +34,7 @@ class MillionRequests {
                     mebibytes(result.after().heap()),
                     mebibytes(result.before().direct()),
                     mebibytes(result.after().direct()),
-                    mebibytes(result.mostDirect()));
+                    mebibytes(result.maxDirect()));
             System.out.println(line);
             Files.createDirectories(FIGURES.getParent());
             Files.writeString(FIGURES, line + "\n");

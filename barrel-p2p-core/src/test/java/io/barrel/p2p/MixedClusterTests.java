@@ -34,7 +34,7 @@ class MixedClusterTests {
 
     private static final Logger LOG = LoggerFactory.getLogger(MixedClusterTests.class);
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
 
     /** Long enough for each node to compare itself with another twice. */
     private static final Duration THREE_PERIODS = Duration.ofSeconds(3 * StateNodeProgram.ANTI_ENTROPY_SECONDS);
@@ -94,7 +94,7 @@ class MixedClusterTests {
                     stop(node);
                 }
                 StateNode successor = startNew(volumes ? node.name() : "new-" + node.name());
-                await().atMost(PATIENCE).until(successor::isReady);
+                await().atMost(AWAIT_TIMEOUT).until(successor::isReady);
                 load.add(successor);
                 if (!volumes) {
                     load.drain(node);
@@ -114,7 +114,7 @@ class MixedClusterTests {
         writes.put(leaving, MAP, keys("key", 10_000), "value");
         writes.put(leaving, REMINDERS, keys("key", 3_000), "payload");
         StateNode old = startOld("old");
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(5)).until(old::isReady);
+        await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(5)).until(old::isReady);
 
         stop(leaving);
 
@@ -156,7 +156,7 @@ class MixedClusterTests {
         awaitReady();
         startOld("stranger");
         if (!meanwhile) {
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(old)
                             .flatMap(node -> TABLES.stream()
                                     .map(table -> node.snapshot(table).size())
@@ -175,7 +175,7 @@ class MixedClusterTests {
             writes.remove(node, table, List.of("removed"));
         }
         clock.skip(Duration.ofHours(3));
-        await().atMost(PATIENCE).until(() -> node.entriesOnDisk() == TABLES.size());
+        await().atMost(AWAIT_TIMEOUT).until(() -> node.entriesOnDisk() == TABLES.size());
         // Its own time of day has run ahead with its timers.
         clock.skip(Duration.ofHours(3));
     }
@@ -196,7 +196,7 @@ class MixedClusterTests {
         writes.clear(before, "cleared");
         writes.remove(before, MAP, keys("tombstone", TOMBSTONES));
         AcknowledgedWrites.awaitEach(keys("finished", TOMBSTONES / 25), before::fire);
-        await().atMost(PATIENCE).until(() -> before.unfinished() == 0);
+        await().atMost(AWAIT_TIMEOUT).until(() -> before.unfinished() == 0);
         stop(before);
         clock.skip(Duration.ofDays(2));
 
@@ -237,7 +237,7 @@ class MixedClusterTests {
     private static long awaitTraffic(StateNode node, long limit) {
         AtomicLong total = new AtomicLong(node.bytesTransferred());
         return await().pollInterval(THREE_PERIODS)
-                .atMost(PATIENCE)
+                .atMost(AWAIT_TIMEOUT)
                 .until(
                         () -> {
                             long now = node.bytesTransferred();
@@ -265,12 +265,12 @@ class MixedClusterTests {
             writes.put(today, MAP, keys(size + " bytes ", 5), "x".repeat(size));
         }
         today.declareJob();
-        List<Instant> runs = await().atMost(PATIENCE).until(today::jobRuns, times -> !times.isEmpty());
+        List<Instant> runs = await().atMost(AWAIT_TIMEOUT).until(today::jobRuns, times -> !times.isEmpty());
         stop(today);
 
         StateNode old = startOld("node");
         awaitAcknowledged();
-        await().atMost(PATIENCE).until(() -> old.jobRuns().containsAll(runs));
+        await().atMost(AWAIT_TIMEOUT).until(() -> old.jobRuns().containsAll(runs));
         for (String table : TABLES) {
             writes.put(old, table, keys("key", 10), "over an archived tombstone");
             writes.put(old, table, keys("more", 10), "value");
@@ -282,7 +282,7 @@ class MixedClusterTests {
 
         StateNode again = startNew("node");
         awaitAcknowledged();
-        await().atMost(PATIENCE).until(() -> again.jobRuns().containsAll(runs));
+        await().atMost(AWAIT_TIMEOUT).until(() -> again.jobRuns().containsAll(runs));
         // It still has the entries that only the archived tombstones remove.
         startOld("stale");
         awaitReady();
@@ -316,15 +316,15 @@ class MixedClusterTests {
     }
 
     private void awaitReady() {
-        await().atMost(PATIENCE).until(() -> running.stream().allMatch(StateNode::isReady));
+        await().atMost(AWAIT_TIMEOUT).until(() -> running.stream().allMatch(StateNode::isReady));
     }
 
     private void awaitAcknowledged() {
-        await().atMost(PATIENCE).untilAsserted(this::assertAcknowledged);
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(this::assertAcknowledged);
     }
 
     private void awaitAcknowledgedForThreePeriods() {
-        await().during(THREE_PERIODS).atMost(PATIENCE).untilAsserted(this::assertAcknowledged);
+        await().during(THREE_PERIODS).atMost(AWAIT_TIMEOUT).untilAsserted(this::assertAcknowledged);
     }
 
     private void assertNoWarnings() {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class MixedJobsTests {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(1);
     private static final Recurrence AS_THE_OLD = Recurrence.every(Duration.ofSeconds(2));
     private static final String OLD_THROWS = JobsProgram.TOPIC + "old-throws";
     private static final String NEW_THROWS = JobsProgram.TOPIC + "new-throws";
@@ -74,7 +74,7 @@ class MixedJobsTests {
                 .schedule(
                         "same",
                         AS_THE_OLD,
-                        JobOptions.builder().timeout(PATIENCE).build(),
+                        JobOptions.builder().timeout(AWAIT_TIMEOUT).build(),
                         run -> done.add("same"));
         node.reminders().handle(OLD_THROWS, run -> done.add(run.job()));
         node.reminders().handle(NEW_THROWS, run -> refuse(run.job()));
@@ -92,7 +92,7 @@ class MixedJobsTests {
                 assertThat(node.reminders()
                                 .schedule(topic, topic + i, Reminder.in(Duration.ZERO))
                                 .toCompletableFuture())
-                        .succeedsWithin(PATIENCE);
+                        .succeedsWithin(AWAIT_TIMEOUT);
             }
         }
         eventually(() -> assertThat(done)
@@ -102,14 +102,14 @@ class MixedJobsTests {
 
     private void checkPauses(BarrelP2p node, BiConsumer<String, Consumer<String>> oldHas) {
         assertThat(node.schedules().pause("same").toCompletableFuture())
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withCauseInstanceOf(JobOperationException.class)
                 .withMessageContaining("e3651f1 would ignore");
 
         ScheduledJob paused = node.schedules().schedule("paused", AS_THE_OLD, run -> {});
         eventually(() -> assertThat(node.schedules().pause("paused").toCompletableFuture())
-                .succeedsWithin(PATIENCE));
+                .succeedsWithin(AWAIT_TIMEOUT));
         try (LogCapture log = new LogCapture("io.barrel.p2p.schedule.SchedulesClient")) {
             oldHas.accept("paused", done::add);
             eventually(() -> assertThat(job(node, "paused").pauseIgnoredBy()).containsExactly(NodeId.of("old@test")));
@@ -135,6 +135,6 @@ class MixedJobsTests {
     }
 
     private static void eventually(ThrowingRunnable assertion) {
-        await().atMost(PATIENCE).untilAsserted(assertion);
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(assertion);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Nested requests: handlers that call other nodes, which call back, over real QUIC on loopback. */
 class NestedRequestTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
 
     /** Each handles "way", a list of nodes: it asks the first, with the rest, and answers with its own number and what came. */
     private void startAsking(int count) {
@@ -50,21 +50,21 @@ class NestedRequestTests extends LocalNodesTest {
         String way = text(message.payload());
         return way.isEmpty()
                 ? "" + self
-                : self + ask(self, "way", way).toCompletableFuture().get();
+                : self + sendNested(self, "way", way).toCompletableFuture().get();
     }
 
     /** The same without waiting. */
     private CompletionStage<ByteBuffer> later(int self, String address, Message message) {
         String way = text(message.payload());
-        CompletionStage<String> rest = way.isEmpty() ? CompletableFuture.completedFuture("") : ask(self, address, way);
+        CompletionStage<String> rest = way.isEmpty() ? CompletableFuture.completedFuture("") : sendNested(self, address, way);
         return rest.thenApply(answer -> bytes(self + answer));
     }
 
-    private CompletionStage<String> ask(int from, String address, String way) {
+    private CompletionStage<String> sendNested(int from, String address, String way) {
         return nodes.get(from)
                 .p2p
                 .messaging()
-                .request(nodes.get(way.charAt(0) - '0').name, address, bytes(way.substring(1)), PATIENCE)
+                .request(nodes.get(way.charAt(0) - '0').name, address, bytes(way.substring(1)), AWAIT_TIMEOUT)
                 .thenApply(NestedRequestTests::text);
     }
 
@@ -81,8 +81,8 @@ class NestedRequestTests extends LocalNodesTest {
         startAsking(3);
 
         for (String way : List.of("101", "1010101010", "000", "0110011", "120120120", "1212", "201021")) {
-            assertThat(ask(0, "way", way)).succeedsWithin(PATIENCE).isEqualTo(way);
-            assertThat(ask(0, "later", way)).succeedsWithin(PATIENCE).isEqualTo(way);
+            assertThat(sendNested(0, "way", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
+            assertThat(sendNested(0, "later", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
         }
     }
 
@@ -95,7 +95,7 @@ class NestedRequestTests extends LocalNodesTest {
                         MessagingConfig.builder().handlerThreads(1).build()));
 
         for (String way : List.of("0", "11", "0110011", "100110")) {
-            assertThat(ask(0, "way", way)).succeedsWithin(PATIENCE).isEqualTo(way);
+            assertThat(sendNested(0, "way", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
         }
     }
 
@@ -103,24 +103,24 @@ class NestedRequestTests extends LocalNodesTest {
     @Test
     void handlerGetsManyNestedRequests() {
         start(2, UnaryOperator.identity());
-        Messaging asking = nodes.get(0).p2p.messaging();
+        Messaging caller = nodes.get(0).p2p.messaging();
         Messaging counting = nodes.get(1).p2p.messaging();
         NodeId other = nodes.get(1).name;
-        AtomicInteger asked = new AtomicInteger();
+        AtomicInteger requested = new AtomicInteger();
         counting.handle("count", message -> {
             boolean first = message.payload().remaining() == 1;
             for (int i = 0; first && i < 1_500; i++) {
-                counting.request(message.from(), "back", ByteBuffer.allocate(1_000), PATIENCE)
+                counting.request(message.from(), "back", ByteBuffer.allocate(1_000), AWAIT_TIMEOUT)
                         .toCompletableFuture()
                         .get();
-                asked.incrementAndGet();
+                requested.incrementAndGet();
             }
             return CompletableFuture.completedFuture(bytes("counted"));
         });
-        asking.handle("back", message -> asking.request(other, "count", message.payload(), PATIENCE));
+        caller.handle("back", message -> caller.request(other, "count", message.payload(), AWAIT_TIMEOUT));
 
-        assertThat(asking.request(other, "count", bytes("1"), PATIENCE)).succeedsWithin(PATIENCE);
-        assertThat(asked).hasValue(1_500);
+        assertThat(caller.request(other, "count", bytes("1"), AWAIT_TIMEOUT)).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(requested).hasValue(1_500);
     }
 
     @ParameterizedTest
@@ -131,11 +131,11 @@ class NestedRequestTests extends LocalNodesTest {
                 builder -> builder.messaging(
                         MessagingConfig.builder().handlerThreads(threads).build()));
         List<String> ways = List.of("12", "101", "210", "120120", "0", "11", "2020");
-        List<CompletionStage<String>> answers = new ArrayList<>();
-        IntStream.range(0, 300).forEach(i -> answers.add(ask(i % 3, "way", ways.get(i % ways.size()))));
+        List<CompletionStage<String>> responses = new ArrayList<>();
+        IntStream.range(0, 300).forEach(i -> responses.add(sendNested(i % 3, "way", ways.get(i % ways.size()))));
 
-        for (int i = 0; i < answers.size(); i++) {
-            assertThat(answers.get(i)).succeedsWithin(PATIENCE).isEqualTo(ways.get(i % ways.size()));
+        for (int i = 0; i < responses.size(); i++) {
+            assertThat(responses.get(i)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(ways.get(i % ways.size()));
         }
     }
 
@@ -143,10 +143,10 @@ class NestedRequestTests extends LocalNodesTest {
     void requestCycleFailsWithAClearMessage() {
         startAsking(2);
 
-        assertThat(ask(0, "way", "10".repeat(100)))
-                .failsWithin(PATIENCE)
+        assertThat(sendNested(0, "way", "10".repeat(100)))
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withMessageContaining("handlers ask each other in a circle");
-        assertThat(ask(0, "way", "101")).succeedsWithin(PATIENCE).isEqualTo("101");
+        assertThat(sendNested(0, "way", "101")).succeedsWithin(AWAIT_TIMEOUT).isEqualTo("101");
     }
 }

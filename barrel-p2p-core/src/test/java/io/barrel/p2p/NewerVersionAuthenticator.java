@@ -48,15 +48,15 @@ record NewerVersionAuthenticator(Authenticator node, int protocolMin, int protoc
         while (messages.hasRemaining()) {
             byte[] body = new byte[Short.toUnsignedInt(messages.getShort())];
             messages.get(body);
-            byte[] said = body[0] == SESSION ? later(body) : body;
-            out.putShort((short) said.length).put(said);
+            byte[] sent = body[0] == SESSION ? later(body) : body;
+            out.putShort((short) sent.length).put(sent);
         }
         return out.flip();
     }
 
     private byte[] later(byte[] session) {
         try {
-            byte[] said =
+            byte[] sent =
                     SessionProto.Session.parseFrom(ByteString.copyFrom(session, 1, session.length - 1)).toBuilder()
                             .setProtocolMin(protocolMin)
                             .setProtocolMax(protocolMax)
@@ -64,20 +64,20 @@ record NewerVersionAuthenticator(Authenticator node, int protocolMin, int protoc
                             .mergeUnknownFields(FIELD_OF_LATER)
                             .build()
                             .toByteArray();
-            return ByteBuffer.allocate(said.length + 1).put(SESSION).put(said).array();
+            return ByteBuffer.allocate(sent.length + 1).put(SESSION).put(sent).array();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("SESSION has another form than this test knows", e);
         }
     }
 
     @Override
-    public void admit(AuthenticatedPeer peer, boolean incoming, Consumer<@Nullable AuthFailure> answer) {
-        node.admit(peer, incoming, answer);
+    public void admit(AuthenticatedPeer peer, boolean incoming, Consumer<@Nullable AuthFailure> callback) {
+        node.admit(peer, incoming, callback);
     }
 
     @Override
-    public void storePin(PinChange change, Consumer<@Nullable AuthFailure> answer) {
-        node.storePin(change, answer);
+    public void storePin(PinChange change, Consumer<@Nullable AuthFailure> callback) {
+        node.storePin(change, callback);
     }
 
     @Override

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node that has no memory for its own work. */
 class OutOfMemoryTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ByzantineRuntime runtime = new ByzantineRuntime();
 
@@ -37,18 +37,18 @@ class OutOfMemoryTests extends LocalNodesTest {
             exhausted.services().register("prices", Map.of(), MessageHandler.replying(message -> message.payload()));
             exhausted.start();
             awaitService(other);
-            long life = exhausted.node().orElseThrow().incarnation();
+            long incarnation = exhausted.node().orElseThrow().incarnation();
 
             exhaust(thread);
 
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> exhausted
                             .node()
-                            .filter(node -> node.incarnation() > life)
+                            .filter(node -> node.incarnation() > incarnation)
                             .isPresent());
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> other.p2p.roster().members().stream()
-                            .anyMatch(member -> member.status() == MemberStatus.ALIVE && member.incarnation() > life));
+                            .anyMatch(member -> member.status() == MemberStatus.ALIVE && member.incarnation() > incarnation));
             awaitService(other);
         }
     }
@@ -66,7 +66,7 @@ class OutOfMemoryTests extends LocalNodesTest {
 
             exhaust("loop");
 
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(log.messages(Level.ERROR))
                             .contains("The node ran out of memory, and could not start again: it has stopped"));
             assertThat(exhausted.node()).isEmpty();
@@ -121,7 +121,7 @@ class OutOfMemoryTests extends LocalNodesTest {
     }
 
     private static void awaitService(LocalNode caller) {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(caller.p2p
                                 .services()
                                 .call("prices", ByteBuffer.wrap(new byte[] {7}), Map.of(), Duration.ofSeconds(1)))

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 
 class PathsTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static <T> T get(CompletionStage<T> stage) {
-        assertThat(stage.toCompletableFuture()).succeedsWithin(PATIENCE);
+        assertThat(stage.toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);
         return stage.toCompletableFuture().join();
     }
 
@@ -37,9 +37,9 @@ class PathsTests extends LocalNodesTest {
         List<LocalNode> others = nodes.subList(1, nodes.size());
         others.forEach(other -> other.p2p.messaging().handle("hello", MessageHandler.replying(Message::payload)));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             for (LocalNode other : others) {
-                get(node.p2p.messaging().request(other.name, "hello", ByteBuffer.allocate(1), PATIENCE));
+                get(node.p2p.messaging().request(other.name, "hello", ByteBuffer.allocate(1), AWAIT_TIMEOUT));
             }
             assertThat(get(node.p2p.paths().all()))
                     .extracting(PeerPath::node)
@@ -68,7 +68,7 @@ class PathsTests extends LocalNodesTest {
         LocalNode node = nodes.get(0);
         node.p2p.metrics().bindTo(meters);
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(rtt(meters, "nearest")).isPositive();
             assertThat(rtt(meters, "median")).isBetween(0.0, 5.0);
             assertThat(rtt(meters, "farthest")).isBetween(0.0, 5.0);
@@ -96,7 +96,7 @@ class PathsTests extends LocalNodesTest {
 
         for (LocalNode each : nodes) {
             LocalNode peer = each == node ? other : node;
-            PeerPath path = get(each.p2p.paths().migrate(peer.name, PATIENCE));
+            PeerPath path = get(each.p2p.paths().migrate(peer.name, AWAIT_TIMEOUT));
 
             assertThat(path.node()).isEqualTo(peer.name);
             boolean here = path.localPort() != port(each);
@@ -104,7 +104,7 @@ class PathsTests extends LocalNodesTest {
             assertThat(here).isNotEqualTo(there);
         }
         assertThat(migrations(meters, "ok")).isOne();
-        assertThat(get(node.p2p.neighbours(other.name, PATIENCE)))
+        assertThat(get(node.p2p.neighbours(other.name, AWAIT_TIMEOUT)))
                 .extracting(Neighbour::node)
                 .containsExactly(node.name);
     }
@@ -148,8 +148,8 @@ class PathsTests extends LocalNodesTest {
     }
 
     private static void assertNotLinked(LocalNode node) {
-        assertThat(node.p2p.paths().migrate(NodeId.of("stranger@test"), PATIENCE))
-                .failsWithin(PATIENCE)
+        assertThat(node.p2p.paths().migrate(NodeId.of("stranger@test"), AWAIT_TIMEOUT))
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .havingCause()
                 .isInstanceOfSatisfying(

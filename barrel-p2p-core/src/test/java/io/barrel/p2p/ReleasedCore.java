@@ -1,6 +1,14 @@
 package io.barrel.p2p;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.Remapper;
+import org.objectweb.asm.commons.SimpleRemapper;
 import java.lang.reflect.Constructor;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -10,6 +18,21 @@ import java.util.List;
 
 /** Runs nodes of e3651f1 in this JVM. They share its libraries and its log, and no class of today's core. */
 final class ReleasedCore extends URLClassLoader {
+
+    private static final String RELEASED = "io/barrel/p2p/";
+    private static final String INTERNAL = RELEASED + "internal/";
+
+    /** The internals that {@link TimeLapseRuntime} uses, and their names in the release. */
+    private static final Remapper RELEASED_NAMES = new SimpleRemapper(Opcodes.ASM9, Map.of(
+        INTERNAL + "runtime/QuicRuntime", RELEASED + "QuicRuntime",
+        INTERNAL + "runtime/engine/NodeRuntime", RELEASED + "engine/NodeRuntime",
+        INTERNAL + "runtime/engine/BoundTransport", RELEASED + "engine/BoundTransport",
+        INTERNAL + "runtime/engine/BoundTransport$Opener", RELEASED + "engine/BoundTransport$Door",
+        INTERNAL + "runtime/engine/BoundTransport.opener()L" + INTERNAL + "runtime/engine/BoundTransport$Opener;", "door",
+        INTERNAL + "io/link/Loop", RELEASED + "transport/Loop",
+        INTERNAL + "io/link/Loop$Cancellable", RELEASED + "transport/Loop$Cancellable",
+        INTERNAL + "io/link/Transport", RELEASED + "transport/Transport",
+        INTERNAL + "io/link/TransportConfig", RELEASED + "transport/TransportConfig"));
 
     /** Unpacks the core into a directory. */
     ReleasedCore(Path directory) throws IOException {
@@ -44,6 +67,21 @@ final class ReleasedCore extends URLClassLoader {
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             return loaded == null ? findClass(name) : loaded;
+        }
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+        if (!name.startsWith(TimeLapseRuntime.class.getName()) && !name.startsWith(StateNodeProgram.class.getName())) {
+            return super.findClass(name);
+        }
+        try (InputStream compiled = getResourceAsStream(name.replace('.', '/') + ".class")) {
+            ClassWriter writer = new ClassWriter(0);
+            new ClassReader(compiled).accept(new ClassRemapper(writer, RELEASED_NAMES), 0);
+            byte[] remapped = writer.toByteArray();
+            return defineClass(name, remapped, 0, remapped.length);
+        } catch (IOException e) {
+            throw new ClassNotFoundException(name, e);
         }
     }
 }

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class ReleasedDataTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final NodeId N1 = NodeId.of("n1@released");
     private static final NodeId N2 = NodeId.of("n2@released");
@@ -107,13 +107,13 @@ class ReleasedDataTests {
         void nodesMeetAgain() {
             BarrelP2p n1 = start(N1);
             BarrelP2p n2 = start(N2, contact(n1));
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> nodes.stream().allMatch(node -> node.roster().count(MemberStatus.ALIVE) == 2));
             assertThat(pins(n1)).contains(N2 + " " + KEY2 + " SUCCESSION");
-            await().atMost(PATIENCE).until(() -> n2.revocations().isRevoked(N3));
+            await().atMost(AWAIT_TIMEOUT).until(() -> n2.revocations().isRevoked(N3));
 
             start(N3, contact(n1));
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> events.stream()
                             .anyMatch(event -> event instanceof AuthenticationFailed failed
                                     && failed.reason() == AuthFailure.REVOKED));
@@ -164,7 +164,7 @@ class ReleasedDataTests {
                             .filter(peer -> !peer.equals(self))
                             .map(peer -> peer + " " + KEYS.get(peer) + " TOFU")
                             .toList());
-            await().atMost(PATIENCE).untilAsserted(() -> {
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
                 assertMaps(node);
                 assertRemindersAndJob(node);
             });
@@ -219,13 +219,13 @@ class ReleasedDataTests {
         void valueKeepsItsTimeToLive() {
             SkippingClock clock = new SkippingClock(Instant.parse("2036-12-23T05:30:00Z"));
             BarrelP2p node = start(N1, clock);
-            await().atMost(PATIENCE).until(() -> snapshot(node, "prices").containsKey("offer"));
+            await().atMost(AWAIT_TIMEOUT).until(() -> snapshot(node, "prices").containsKey("offer"));
 
             node.stop();
             clock.skip(Duration.ofMinutes(5));
             node.start();
 
-            await().atMost(PATIENCE).until(() -> snapshot(node, "prices"), Map.of("tea", "120", "empty", "")::equals);
+            await().atMost(AWAIT_TIMEOUT).until(() -> snapshot(node, "prices"), Map.of("tea", "120", "empty", "")::equals);
         }
 
         @Test
@@ -240,7 +240,7 @@ class ReleasedDataTests {
                 }
             });
 
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> node.reminders()
                             .find("trial-ends", "bob")
                             .filter(ReminderStatus::isFailed)
@@ -254,7 +254,7 @@ class ReleasedDataTests {
             List<Instant> fired = new CopyOnWriteArrayList<>();
             node.reminders().handle("trial-ends", occurrence -> fired.add(occurrence.scheduledFor()));
 
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() -> !fired.isEmpty()
                             && node.reminders().status("trial-ends").waiting() == 0);
             assertThat(fired).containsExactly(Instant.parse("2036-01-01T00:00:00Z"));

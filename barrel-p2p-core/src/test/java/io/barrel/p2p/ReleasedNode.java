@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class ReleasedNode implements AutoCloseable {
 
     private final Process process;
-    private final BufferedReader answers;
+    private final BufferedReader responses;
 
     /**
      * Starts one, which may not have joined yet when this returns.
@@ -42,7 +42,7 @@ final class ReleasedNode implements AutoCloseable {
                         cookie)
                 .redirectError(ProcessBuilder.Redirect.appendTo(log(directory).toFile()))
                 .start();
-        answers = process.inputReader(StandardCharsets.UTF_8);
+        responses = process.inputReader(StandardCharsets.UTF_8);
     }
 
     static Path log(Path directory) {
@@ -77,11 +77,11 @@ final class ReleasedNode implements AutoCloseable {
     }
 
     /** Sends a line and returns the response. */
-    String ask(String line) {
+    String request(String line) {
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
-            String answer = answers.readLine();
+            String answer = responses.readLine();
             if (answer == null) {
                 throw new AssertionError("the node ended instead of answering '" + line + "'");
             }

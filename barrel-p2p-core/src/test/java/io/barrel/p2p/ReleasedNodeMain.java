@@ -34,9 +34,9 @@ final class ReleasedNodeMain {
 
     /** Arguments: name, data directory, contact, cookie. */
     public static void main(String[] arguments) throws IOException {
-        PrintStream answers = System.out;
+        PrintStream responses = System.out;
         System.setOut(System.err); // where the log goes
-        Set<String> heard = ConcurrentHashMap.newKeySet();
+        Set<String> received = ConcurrentHashMap.newKeySet();
         List<String> logged = new CopyOnWriteArrayList<>();
         try (BarrelP2p node = BarrelP2p.create(BarrelP2pConfig.builder()
                 .nodeName(NodeId.of(arguments[0]))
@@ -46,20 +46,20 @@ final class ReleasedNodeMain {
                 .auth(AuthConfig.builder().cookie(Cookie.of(arguments[3])).build())
                 .build())) {
             MessageHandler echo = MessageHandler.replying(message -> message.payload());
-            node.gossip().subscribe("news", broadcast -> heard.add(text(broadcast.payload())));
+            node.gossip().subscribe("news", broadcast -> received.add(text(broadcast.payload())));
             node.messaging().handle("echo", echo);
             node.messaging().handle("log", MessageHandler.consuming(message -> logged.add(text(message.payload()))));
             node.services().register("service of " + arguments[0], Map.of("release", "old"), echo);
             node.start();
             BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = in.readLine(); line != null; line = in.readLine()) {
-                answers.println(
-                        line.equals("logged") ? String.join(",", logged) : answer(node, heard, line.split(":", 3)));
+                responses.println(
+                        line.equals("logged") ? String.join(",", logged) : answer(node, received, line.split(":", 3)));
             }
         }
     }
 
-    private static String answer(BarrelP2p node, Set<String> heard, String[] command) {
+    private static String answer(BarrelP2p node, Set<String> received, String[] command) {
         return switch (command[0]) {
             case "contact" -> node.node().orElseThrow().self().address().toString();
             case "peers" -> Integer.toString(node.membership().views().active().size());
@@ -72,7 +72,7 @@ final class ReleasedNodeMain {
             case "pins" -> pins(node);
             case "revoked" -> Boolean.toString(node.revocations().isRevoked(NodeId.of(command[1])));
             case "services" -> String.join(",", node.services().services());
-            case "heard" -> Boolean.toString(heard.contains(command[1]));
+            case "heard" -> Boolean.toString(received.contains(command[1]));
             case "publish" -> {
                 result(node.gossip().publish("news", bytes(command[1])));
                 yield "published";

@@ -45,27 +45,27 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ReleasedNodeTests extends LocalNodesTest {
 
     /** Released nodes are processes of their own, which start slowly on a busy machine. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
 
     private static final NodeId OLD = NodeId.of("old@test");
 
     /** Takes a hundred packets and more. */
     private static final String LARGE = " and more".repeat(20_000);
 
-    private final Set<String> heard = ConcurrentHashMap.newKeySet();
+    private final Set<String> received = ConcurrentHashMap.newKeySet();
     private final List<P2pEvent> events = new CopyOnWriteArrayList<>();
     private int messages;
 
     @ParameterizedTest
     @EnumSource
-    void releasedNodeLivesWithNodesOfToday(Release release) throws IOException, InterruptedException {
-        LocalNode a = startTalking("a");
-        LocalNode b = startTalking("b", a.contact());
+    void releasedNodeInteroperatesWithCurrentNodes(Release release) throws IOException, InterruptedException {
+        LocalNode a = startCommunicating("a");
+        LocalNode b = startCommunicating("b", a.contact());
         Path directory = base.resolve("old");
         try (ReleasedNode old = new ReleasedNode(release, directory, OLD.value(), a.contact())) {
-            awaitTalking(old);
+            awaitCommunication(old);
             assertThat(a.p2p.streams().open(OLD, "news"))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOfSatisfying(
@@ -79,13 +79,13 @@ class ReleasedNodeTests extends LocalNodesTest {
             awaitStatus(OLD, MemberStatus.LEFT);
         }
         try (ReleasedNode again = new ReleasedNode(release, directory, OLD.value(), b.contact())) {
-            awaitTalking(again);
+            awaitCommunication(again);
             a.close();
             nodes.remove(a);
             awaitStatus(a.name, MemberStatus.LEFT);
-            await().atMost(PATIENCE).until(() -> again.ask("members").contains(a.name + "=left"));
-            startTalking("a", again.ask("contact"));
-            awaitTalking(again);
+            await().atMost(AWAIT_TIMEOUT).until(() -> again.request("members").contains(a.name + "=left"));
+            startCommunicating("a", again.request("contact"));
+            awaitCommunication(again);
             again.leave();
         }
         assertThat(nodes).allSatisfy(node -> assertThat(node.events).noneMatch(AuthenticationFailed.class::isInstance));
@@ -97,16 +97,16 @@ class ReleasedNodeTests extends LocalNodesTest {
     /** Release 99ba390 knows no runs of messages. */
     @Test
     void releasedNodeGetsMessagesThatAreSentTogether() throws IOException {
-        LocalNode a = startTalking("a");
+        LocalNode a = startCommunicating("a");
         try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, base.resolve("old"), OLD.value(), a.contact())) {
-            awaitTalking(old);
+            awaitCommunication(old);
             List<String> said =
                     IntStream.range(0, 1_000).mapToObj(Integer::toString).toList();
             List<CompletionStage<Void>> sent = said.stream()
                     .map(text -> a.p2p.messaging().send(OLD, "log", bytes(text)))
                     .toList();
-            sent.forEach(message -> assertThat(message).succeedsWithin(PATIENCE));
-            await().atMost(PATIENCE).until(() -> old.ask("logged").equals(String.join(",", said)));
+            sent.forEach(message -> assertThat(message).succeedsWithin(AWAIT_TIMEOUT));
+            await().atMost(AWAIT_TIMEOUT).until(() -> old.request("logged").equals(String.join(",", said)));
         }
     }
 
@@ -119,27 +119,27 @@ class ReleasedNodeTests extends LocalNodesTest {
                 .cookie(present)
                 .previousCookies(List.of(former))
                 .build();
-        LocalNode a = startTalking("a");
-        LocalNode b = startTalking("b", a.contact());
+        LocalNode a = startCommunicating("a");
+        LocalNode b = startCommunicating("b", a.contact());
         Path directory = base.resolve("old");
         try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, directory, OLD.value(), a.contact())) {
-            awaitTalking(old);
+            awaitCommunication(old);
             for (LocalNode node : List.of(a, b)) {
                 stop(node);
-                startTalking(node.name.name(), both, old.ask("contact"));
-                awaitTalking(old);
+                startCommunicating(node.name.name(), both, old.request("contact"));
+                awaitCommunication(old);
             }
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
         try (ReleasedNode again = new ReleasedNode(
                 Release.V_99BA390, directory, OLD.value(), nodes.get(0).contact(), "the present cookie")) {
-            awaitTalking(again);
+            awaitCommunication(again);
             for (LocalNode node : List.copyOf(nodes)) {
                 stop(node);
-                startTalking(
-                        node.name.name(), AuthConfig.builder().cookie(present).build(), again.ask("contact"));
-                awaitTalking(again);
+                startCommunicating(
+                        node.name.name(), AuthConfig.builder().cookie(present).build(), again.request("contact"));
+                awaitCommunication(again);
             }
             again.leave();
         }
@@ -156,7 +156,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         NodeId thief = NodeId.of("thief@test");
         NodeId guest = NodeId.of("guest@test");
         PublicKey stolen = NodeIdentity.generate(new SecureRandom()).publicKey();
-        LocalNode a = startTalking("a");
+        LocalNode a = startCommunicating("a");
         Path directory = base.resolve("old");
         Path data = directory.resolve("data");
 
@@ -165,21 +165,21 @@ class ReleasedNodeTests extends LocalNodesTest {
         String key = today.p2p.keyRotation().rotateIdentity().fingerprint();
         today.p2p.keyRotation().rotateCertificate();
         today.p2p.trustStore().pin(thief, stolen, Pin.Source.OPERATOR);
-        assertThat(today.p2p.revocations().revoke(thief, "gestohlen in Köln")).succeedsWithin(PATIENCE);
+        assertThat(today.p2p.revocations().revoke(thief, "gestohlen in Köln")).succeedsWithin(AWAIT_TIMEOUT);
         today.p2p.trustStore().pin(guest, stolen, Pin.Source.OPERATOR);
         today.p2p.services().register("stamped", Map.of(), MessageHandler.replying(message -> message.payload()));
         long incarnation = today.p2p.node().orElseThrow().incarnation();
-        await().atMost(PATIENCE).until(() -> latestStamp(data) > incarnation);
+        await().atMost(AWAIT_TIMEOUT).until(() -> latestTimestamp(data) > incarnation);
         String pins = ReleasedNodeMain.pins(today.p2p);
         assertThat(pins).contains(a.name + "=", thief + "=", guest + "=");
         stop(today);
         byte[] revocations = Files.readAllBytes(data.resolve("keys/revocations"));
 
         try (ReleasedNode old = new ReleasedNode(release, directory, OLD.value(), a.contact())) {
-            awaitTalking(old);
-            assertThat(old.ask("key")).isEqualTo(key);
-            assertThat(old.ask("pins")).isEqualTo(pins);
-            assertThat(old.ask("revoked:" + thief)).isEqualTo("true");
+            awaitCommunication(old);
+            assertThat(old.request("key")).isEqualTo(key);
+            assertThat(old.request("pins")).isEqualTo(pins);
+            assertThat(old.request("revoked:" + thief)).isEqualTo("true");
             old.leave();
             awaitStatus(OLD, MemberStatus.LEFT);
         }
@@ -203,22 +203,22 @@ class ReleasedNodeTests extends LocalNodesTest {
     /** Release 99ba390 does not know the message that asks for a move, but answers where packets come from. */
     @Test
     void linkToAReleasedNodeMovesAndOneThatItOpenedStays() throws IOException {
-        LocalNode a = startTalking("a");
+        LocalNode a = startCommunicating("a");
         try (ReleasedNode old = new ReleasedNode(Release.V_99BA390, base.resolve("old"), OLD.value(), a.contact())) {
-            awaitTalking(old);
-            LocalNode b = startTalking("b", old.ask("contact"));
-            awaitTalking(old);
+            awaitCommunication(old);
+            LocalNode b = startCommunicating("b", old.request("contact"));
+            awaitCommunication(old);
 
             assertThat(a.p2p.paths().migrate(OLD, Duration.ofSeconds(30)))
-                    .failsWithin(PATIENCE)
+                    .failsWithin(AWAIT_TIMEOUT)
                     .withThrowableThat()
                     .havingCause()
                     .isInstanceOfSatisfying(
                             MigrationException.class,
                             failure -> assertThat(failure.reason()).isEqualTo(MigrationException.Reason.UNSUPPORTED));
             // A busy machine may need several attempts.
-            await().atMost(PATIENCE).until(() -> moves(b));
-            awaitTalking(old);
+            await().atMost(AWAIT_TIMEOUT).until(() -> moves(b));
+            awaitCommunication(old);
         }
     }
 
@@ -245,7 +245,7 @@ class ReleasedNodeTests extends LocalNodesTest {
     }
 
     /** As the directory has it for the next start. */
-    private static long latestStamp(Path data) throws IOException {
+    private static long latestTimestamp(Path data) throws IOException {
         return Long.parseLong(
                 Files.readAllLines(data.resolve("node.state")).get(3).substring("hlc ".length()));
     }
@@ -256,23 +256,23 @@ class ReleasedNodeTests extends LocalNodesTest {
         awaitStatus(node.name, MemberStatus.LEFT);
     }
 
-    private LocalNode startTalking(String name, String... contacts) {
-        return startTalking(
+    private LocalNode startCommunicating(String name, String... contacts) {
+        return startCommunicating(
                 name,
                 AuthConfig.builder().cookie(Cookie.of(ReleasedNodeMain.COOKIE)).build(),
                 contacts);
     }
 
-    private LocalNode startTalking(String name, AuthConfig auth, String... contacts) {
+    private LocalNode startCommunicating(String name, AuthConfig auth, String... contacts) {
         LocalNode node =
                 node(name, builder -> builder.contactNodes(List.of(contacts)).auth(auth));
         node.p2p.subscribe(events::add);
         MessageHandler echo = MessageHandler.replying(message -> message.payload());
-        node.p2p.gossip().subscribe("news", broadcast -> heard.add(node.name + text(broadcast.payload())));
+        node.p2p.gossip().subscribe("news", broadcast -> received.add(node.name + text(broadcast.payload())));
         node.p2p.messaging().handle("echo", echo);
         node.p2p
                 .messaging()
-                .handle("through", message -> node.p2p.messaging().request(OLD, "echo", message.payload(), PATIENCE));
+                .handle("through", message -> node.p2p.messaging().request(OLD, "echo", message.payload(), AWAIT_TIMEOUT));
         node.p2p.messaging().handle("told", message -> {
             throw new ErrorPayloadException(new IllegalStateException("sold out"), message.payload());
         });
@@ -281,16 +281,16 @@ class ReleasedNodeTests extends LocalNodesTest {
     }
 
     /** All are neighbours and on each other's roster, and all exchange broadcasts, requests and service calls. */
-    private void awaitTalking(ReleasedNode old) {
+    private void awaitCommunication(ReleasedNode old) {
         int others = nodes.size();
         String alive = Stream.concat(Stream.of(OLD), nodes.stream().map(node -> node.name))
                 .map(name -> name + "=alive")
                 .sorted()
                 .collect(Collectors.joining(","));
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            assertThat(old.ask("members")).isEqualTo(alive);
-            assertThat(old.ask("peers")).isEqualTo(Integer.toString(others));
-            assertThat(old.ask("services").split(",")).hasSize(others + 1);
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
+            assertThat(old.request("members")).isEqualTo(alive);
+            assertThat(old.request("peers")).isEqualTo(Integer.toString(others));
+            assertThat(old.request("services").split(",")).hasSize(others + 1);
             assertThat(nodes).allSatisfy(node -> {
                 assertThat(node.p2p.roster().count(MemberStatus.ALIVE)).isEqualTo(others + 1);
                 assertThat(node.activePeers()).hasSize(others);
@@ -298,29 +298,29 @@ class ReleasedNodeTests extends LocalNodesTest {
                 assertThat(node.p2p.roster().members()).allSatisfy(ReleasedNodeTests::showsItsVersion);
             });
         });
-        String news = "news " + ++messages;
-        old.ask("publish:" + news);
-        await().atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> heard.contains(node.name + news)));
+        String update = "news " + ++messages;
+        old.request("publish:" + update);
+        await().atMost(AWAIT_TIMEOUT).until(() -> nodes.stream().allMatch(node -> received.contains(node.name + update)));
         for (LocalNode node : nodes) {
             String text = "text " + ++messages;
             node.p2p.gossip().publish("news", bytes(text), Map.of("traceparent", "00-1-2-01"));
-            await().atMost(PATIENCE).until(() -> old.ask("heard:" + text).equals("true"));
+            await().atMost(AWAIT_TIMEOUT).until(() -> old.request("heard:" + text).equals("true"));
             String large = text + LARGE;
-            assertThat(old.ask("request:" + node.name + ":" + large).equals(large))
+            assertThat(old.request("request:" + node.name + ":" + large).equals(large))
                     .isTrue();
-            assertThat(node.p2p.messaging().request(OLD, "echo", bytes(large), PATIENCE))
-                    .succeedsWithin(PATIENCE)
+            assertThat(node.p2p.messaging().request(OLD, "echo", bytes(large), AWAIT_TIMEOUT))
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(bytes(large));
             awaitManyAtOnce(node);
             assertThat(node.p2p.messaging().send(OLD, "echo", bytes(text), Map.of("traceparent", "00-1-2-01")))
-                    .succeedsWithin(PATIENCE);
-            assertThat(node.p2p.messaging().request(node.name, "through", bytes(text), PATIENCE))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(AWAIT_TIMEOUT);
+            assertThat(node.p2p.messaging().request(node.name, "through", bytes(text), AWAIT_TIMEOUT))
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(bytes(text));
-            assertThat(old.ask("failure:" + node.name + ":told")).contains("IllegalStateException: sold out");
-            assertThat(old.ask("call:service of " + node.name + ":" + text)).isEqualTo(text);
-            assertThat(node.p2p.services().call("service of " + OLD, bytes(text), PATIENCE))
-                    .succeedsWithin(PATIENCE)
+            assertThat(old.request("failure:" + node.name + ":told")).contains("IllegalStateException: sold out");
+            assertThat(old.request("call:service of " + node.name + ":" + text)).isEqualTo(text);
+            assertThat(node.p2p.services().call("service of " + OLD, bytes(text), AWAIT_TIMEOUT))
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(bytes(text));
         }
     }
@@ -330,7 +330,7 @@ class ReleasedNodeTests extends LocalNodesTest {
         List<CompletionStage<Void>> sent = IntStream.range(0, 300)
                 .mapToObj(i -> node.p2p.messaging().send(OLD, "echo", bytes("message " + i)))
                 .toList();
-        assertThat(sent).allSatisfy(message -> assertThat(message).succeedsWithin(PATIENCE));
+        assertThat(sent).allSatisfy(message -> assertThat(message).succeedsWithin(AWAIT_TIMEOUT));
     }
 
     /** Whatever the released node, through which its update may have come, makes of that. */
@@ -341,7 +341,7 @@ class ReleasedNodeTests extends LocalNodesTest {
     }
 
     private void awaitStatus(NodeId member, MemberStatus status) {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(
                                         node.p2p.roster().member(member).map(Member::status))

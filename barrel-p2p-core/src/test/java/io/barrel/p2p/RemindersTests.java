@@ -25,16 +25,16 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class RemindersTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(40);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(40);
     private static final String TRIALS = "trial-ends";
 
-    private final List<Occurrence> came = new CopyOnWriteArrayList<>();
+    private final List<Occurrence> fired = new CopyOnWriteArrayList<>();
     private final List<String> payloads = new CopyOnWriteArrayList<>();
 
     private void remind(Occurrence occurrence) {
         // In this order, because tests wait for the occurrence.
         payloads.add(UTF_8.decode(occurrence.payload()).toString());
-        came.add(occurrence);
+        fired.add(occurrence);
     }
 
     private static Reminder in(Duration delay, String payload) {
@@ -54,10 +54,10 @@ class RemindersTests extends LocalNodesTest {
         first.schedule(TRIALS, "alice", in(Duration.ofSeconds(2), "pro"))
                 .toCompletableFuture()
                 .join();
-        await().atMost(PATIENCE).until(() -> !came.isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !fired.isEmpty());
         assertThat(payloads).containsExactly("pro");
-        assertThat(came.get(0).id()).startsWith("trial-ends/alice@");
-        await().atMost(PATIENCE)
+        assertThat(fired.get(0).id()).startsWith("trial-ends/alice@");
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.p2p.reminders().find(TRIALS, "alice"))
                                 .hasValueSatisfying(status -> {
@@ -81,10 +81,10 @@ class RemindersTests extends LocalNodesTest {
                 .toCompletableFuture()
                 .join();
         node.p2p.stop();
-        assertThat(came).isEmpty();
-        await().atMost(PATIENCE).until(() -> Instant.now().isAfter(due));
+        assertThat(fired).isEmpty();
+        await().atMost(AWAIT_TIMEOUT).until(() -> Instant.now().isAfter(due));
         node.start();
-        await().atMost(PATIENCE).until(() -> !came.isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !fired.isEmpty());
         assertThat(payloads).containsExactly("x");
         assertThat(reminders.list(TRIALS)).hasSize(2);
         assertThat(reminders.cancel(TRIALS, "carol").toCompletableFuture().join())
@@ -108,7 +108,7 @@ class RemindersTests extends LocalNodesTest {
         first.p2p.stop();
         second.p2p.stop();
         second.start();
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(second.p2p.reminders().find(TRIALS, "erin")).isPresent());
     }
@@ -119,7 +119,7 @@ class RemindersTests extends LocalNodesTest {
         assertThat(reminders
                         .schedule(TRIALS, "erin", in(Duration.ofDays(1), "x").onTwoNodes())
                         .toCompletableFuture())
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(NotCopiedException.class);
         assertThat(reminders.find(TRIALS, "erin")).isPresent();
@@ -133,12 +133,12 @@ class RemindersTests extends LocalNodesTest {
         Reminders reminders = node.p2p.reminders();
         reminders.handle(TRIALS, occurrence -> {
             remind(occurrence);
-            if (came.size() == 1) {
+            if (fired.size() == 1) {
                 throw new IllegalArgumentException("no mail");
             }
         });
         reminders.schedule(TRIALS, "dave", Reminder.in(Duration.ZERO).attempts(1));
-        await().atMost(PATIENCE).until(() -> !events.isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !events.isEmpty());
         assertThat(events.get(0).error()).contains("no mail");
         assertThat(reminders.find(TRIALS, "dave"))
                 .hasValueSatisfying(status -> assertThat(status.isFailed()).isTrue());
@@ -153,8 +153,8 @@ class RemindersTests extends LocalNodesTest {
         });
         assertThat(reminders.comeNow(TRIALS, "dave").toCompletableFuture().join())
                 .isTrue();
-        await().atMost(PATIENCE).until(() -> came.size() == 2);
-        assertThat(came.get(1).id()).isEqualTo(came.get(0).id());
+        await().atMost(AWAIT_TIMEOUT).until(() -> fired.size() == 2);
+        assertThat(fired.get(1).id()).isEqualTo(fired.get(0).id());
     }
 
     @Test

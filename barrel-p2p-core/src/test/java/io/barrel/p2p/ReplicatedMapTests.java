@@ -30,28 +30,28 @@ import org.junit.jupiter.api.Test;
 /** Maps of nodes on loopback. */
 class ReplicatedMapTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Map<String, String> heard = new ConcurrentHashMap<>();
+    private final Map<String, String> received = new ConcurrentHashMap<>();
 
     private static ReplicatedMap<String, String> flags(LocalNode node) {
         return node.p2p.maps().map("flags", MapFormat.TEXT, MapFormat.TEXT);
     }
 
     private static void done(CompletionStage<Void> change) {
-        assertThat(change.toCompletableFuture()).succeedsWithin(PATIENCE);
+        assertThat(change.toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);
     }
 
     private final class RecordingListener implements MapListener<String, String> {
 
         @Override
         public void changed(String key, String value) {
-            heard.put(key, value);
+            received.put(key, value);
         }
 
         @Override
         public void removed(String key) {
-            heard.remove(key);
+            received.remove(key);
         }
     }
 
@@ -63,29 +63,29 @@ class ReplicatedMapTests extends LocalNodesTest {
         done(here.put("beta", "on"));
         done(here.put("dark", "off"));
         assertThat(here.get("beta")).contains("on");
-        await().atMost(PATIENCE).until(() -> there.size() == 2);
+        await().atMost(AWAIT_TIMEOUT).until(() -> there.size() == 2);
         Subscription listening = there.listen(new RecordingListener());
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on", "dark", "off")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("beta", "on", "dark", "off")));
         done(here.remove("dark"));
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("beta", "on")));
         done(here.put("short", "1", Duration.ofMillis(200)));
         done(here.clear());
-        await().atMost(PATIENCE).until(heard::isEmpty);
+        await().atMost(AWAIT_TIMEOUT).until(received::isEmpty);
         assertThat(there.snapshot()).isEmpty();
         listening.close();
         done(here.put("beta", "again"));
-        await().atMost(PATIENCE).until(() -> there.snapshot().equals(Map.of("beta", "again")));
-        assertThat(heard).isEmpty();
+        await().atMost(AWAIT_TIMEOUT).until(() -> there.snapshot().equals(Map.of("beta", "again")));
+        assertThat(received).isEmpty();
     }
 
     @Test
-    void whatANodeSaysWhileItIsHereGoesWithIt() {
+    void entriesPutWhileHereAreRemovedWithTheirNode() {
         start(2, UnaryOperator.identity());
         ReplicatedMap<String, String> there = flags(nodes.get(1));
         done(flags(nodes.get(0)).putWhileHere("desk", "n0"));
-        await().atMost(PATIENCE).until(() -> there.get("desk").isPresent());
+        await().atMost(AWAIT_TIMEOUT).until(() -> there.get("desk").isPresent());
         nodes.get(0).close();
-        await().atMost(PATIENCE).until(() -> there.get("desk").isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> there.get("desk").isEmpty());
     }
 
     @Test
@@ -94,12 +94,12 @@ class ReplicatedMapTests extends LocalNodesTest {
         flags(node).listen(new RecordingListener());
         node.p2p.stop();
         assertThat(flags(node).put("a", "1").toCompletableFuture())
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withMessageContaining("Cannot write to the map flags: this node has stopped");
         node.start();
         done(flags(node).put("a", "1"));
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("a", "1")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("a", "1")));
     }
 
     @Test
@@ -108,10 +108,10 @@ class ReplicatedMapTests extends LocalNodesTest {
         flags(node).listen(new RecordingListener());
         done(flags(node).put("lasting", "1"));
         done(flags(node).putWhileHere("desk", "n0"));
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("lasting", "1", "desk", "n0")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("lasting", "1", "desk", "n0")));
         node.p2p.stop();
         node.start();
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("lasting", "1")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("lasting", "1")));
     }
 
     @Test
@@ -128,7 +128,7 @@ class ReplicatedMapTests extends LocalNodesTest {
                         MapOptions.builder().maxEntries(1).build());
         done(small.put("a", "1"));
         assertThat(small.put("b", "1").toCompletableFuture())
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withCauseInstanceOf(MapFullException.class)
                 .withMessageContaining("max-entries");
@@ -187,7 +187,7 @@ class ReplicatedMapTests extends LocalNodesTest {
         IntStream.range(0, 2_100).forEach(i -> entries.put("k" + i, i < 20 ? "x".repeat(60_000) : "v" + i));
         done(flags(nodes.get(0)).putAll(entries));
         assertThat(flags(nodes.get(0)).size()).isEqualTo(2_100);
-        await().atMost(PATIENCE).until(() -> flags(nodes.get(1)).snapshot().equals(entries));
+        await().atMost(AWAIT_TIMEOUT).until(() -> flags(nodes.get(1)).snapshot().equals(entries));
 
         MapOptions brief = MapOptions.builder().timeToLive(Duration.ofMillis(1)).build();
         done(nodes.get(0)
@@ -195,7 +195,7 @@ class ReplicatedMapTests extends LocalNodesTest {
                 .maps()
                 .map("flags", MapFormat.TEXT, MapFormat.TEXT, brief)
                 .putAll(Map.of("k99", "ends")));
-        await().atMost(PATIENCE).until(() -> flags(nodes.get(1)).get("k99").isEmpty());
+        await().atMost(AWAIT_TIMEOUT).until(() -> flags(nodes.get(1)).get("k99").isEmpty());
     }
 
     @Test
@@ -213,7 +213,7 @@ class ReplicatedMapTests extends LocalNodesTest {
         ReplicatedMap<String, String> small = start("n0").p2p.maps().map("small", MapFormat.TEXT, MapFormat.TEXT, two);
         assertThat(small.putAll(new TreeMap<>(Map.of("a", "1", "b", "2", "c", "3")))
                         .toCompletableFuture())
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withCauseInstanceOf(MapFullException.class);
         assertThat(small.snapshot()).containsOnlyKeys("a", "b");
@@ -224,12 +224,12 @@ class ReplicatedMapTests extends LocalNodesTest {
         ReplicatedMap<String, String> flags = flags(start("n0"));
         done(flags.putAll(Map.of("beta", "on", "dark", "on")));
         flags.listen("beta", new RecordingListener());
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("beta", "on")));
         done(flags.put("dark", "off"));
         done(flags.put("beta", "off"));
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "off")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("beta", "off")));
         done(flags.clear());
-        await().atMost(PATIENCE).until(heard::isEmpty);
+        await().atMost(AWAIT_TIMEOUT).until(received::isEmpty);
     }
 
     @Test
@@ -244,9 +244,9 @@ class ReplicatedMapTests extends LocalNodesTest {
                         : method.invoke(flags, args));
         done(earlier.putAll(Map.of("beta", "on", "dark", "on")));
         earlier.listen("beta", new RecordingListener());
-        await().atMost(PATIENCE).until(() -> heard.equals(Map.of("beta", "on")));
+        await().atMost(AWAIT_TIMEOUT).until(() -> received.equals(Map.of("beta", "on")));
         done(flags.remove("beta"));
-        await().atMost(PATIENCE).until(heard::isEmpty);
+        await().atMost(AWAIT_TIMEOUT).until(received::isEmpty);
         assertThat(flags.snapshot()).containsOnlyKeys("dark");
     }
 }

@@ -27,7 +27,7 @@ final class RequestLoad {
     private static final int SEVERAL = 8;
 
     /** Requests of one thread between two memory checks. */
-    private static final int LOOK = 256;
+    private static final int REQUESTS_PER_MEMORY_CHECK = 256;
 
     private final LocalNode from;
     private final LocalNode to;
@@ -36,7 +36,7 @@ final class RequestLoad {
     private final LongAdder outOfOrder = new LongAdder();
     private final LongAdder answered = new LongAdder();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
-    private final AtomicLong mostDirect = new AtomicLong();
+    private final AtomicLong maxDirect = new AtomicLong();
 
     /** A load of so many threads. */
     RequestLoad(LocalNode from, LocalNode to, int threads) {
@@ -74,7 +74,7 @@ final class RequestLoad {
      * @param nanos how long it took
      * @param before memory before
      * @param after memory after
-     * @param mostDirect the most direct memory seen meanwhile
+     * @param maxDirect the most direct memory seen meanwhile
      */
     record Result(
             long answered,
@@ -83,7 +83,7 @@ final class RequestLoad {
             long nanos,
             Memory before,
             Memory after,
-            long mostDirect) {}
+            long maxDirect) {}
 
     /** Sends so many requests in all and waits for the last reply. Once. */
     Result run(int requests) throws InterruptedException {
@@ -104,7 +104,7 @@ final class RequestLoad {
         Memory after = Memory.now();
         subscriptions.forEach(Subscription::close);
         return new Result(
-                answered.sum(), outOfOrder.sum(), List.copyOf(failures), nanos, before, after, mostDirect.get());
+                answered.sum(), outOfOrder.sum(), List.copyOf(failures), nanos, before, after, maxDirect.get());
     }
 
     private Subscription handle(int thread) {
@@ -121,25 +121,25 @@ final class RequestLoad {
         Semaphore places = new Semaphore(window);
         for (int number = 0; number < requests; number++) {
             places.acquireUninterruptibly();
-            if (number % LOOK == 0) {
-                mostDirect.accumulateAndGet(Memory.usedDirect(), Math::max);
+            if (number % REQUESTS_PER_MEMORY_CHECK == 0) {
+                maxDirect.accumulateAndGet(Memory.usedDirect(), Math::max);
             }
-            ByteBuffer said = ByteBuffer.allocate(Integer.BYTES).putInt(0, number);
+            ByteBuffer sent = ByteBuffer.allocate(Integer.BYTES).putInt(0, number);
             from.p2p
                     .messaging()
-                    .request(to.name, address(thread), said, TIMEOUT)
+                    .request(to.name, address(thread), sent, TIMEOUT)
                     .whenComplete((reply, failure) -> {
-                        note(said, reply, failure);
+                        recordOutcome(sent, reply, failure);
                         places.release();
                     });
         }
         places.acquireUninterruptibly(window);
     }
 
-    private void note(ByteBuffer said, @Nullable ByteBuffer reply, @Nullable Throwable failure) {
+    private void recordOutcome(ByteBuffer sent, @Nullable ByteBuffer reply, @Nullable Throwable failure) {
         if (failure != null) {
             failures.add(failure.toString());
-        } else if (said.equals(reply)) {
+        } else if (sent.equals(reply)) {
             answered.increment();
         } else {
             failures.add("another reply: " + reply);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RollingUpgradeTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int NODES = 3;
     private static final int LATER = Session.PROTOCOL_VERSION + 1;
 
@@ -61,7 +61,7 @@ class RollingUpgradeTests {
             nodes.get(i).close();
             nodes.set(i, new Node("node" + i, new Versions(Session.PROTOCOL_VERSION, LATER)));
             awaitWorking();
-            nodes.get(i).sayWhatOnlyLaterVersionsKnow();
+            nodes.get(i).sendWhatOnlyLaterVersionsKnow();
             awaitWorking();
         }
         assertThat(nodes).allSatisfy(node -> {
@@ -75,7 +75,7 @@ class RollingUpgradeTests {
         nodes.add(new Node("old", null));
         nodes.add(new Node("new", new Versions(LATER, LATER)));
 
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.get(0).failures)
                         .isNotEmpty()
                         .allMatch(failure -> failure.reason() == AuthFailure.UNSUPPORTED_VERSION));
@@ -84,18 +84,18 @@ class RollingUpgradeTests {
 
     /** Everybody knows everybody, a broadcast of each reaches all, and each is answered by each. */
     private void awaitWorking() {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> nodes.stream()
                         .allMatch(node ->
                                 node.isNeighbourOfOthers() && node.p2p.roster().count(MemberStatus.ALIVE) == NODES));
         for (Node from : nodes) {
-            String news = from.name + " " + from.heard.size();
-            from.p2p.gossip().publish("news", bytes(news));
-            await().atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> node.heard.contains(news)));
+            String update = from.name + " " + from.received.size();
+            from.p2p.gossip().publish("news", bytes(update));
+            await().atMost(AWAIT_TIMEOUT).until(() -> nodes.stream().allMatch(node -> node.received.contains(update)));
             for (Node to : nodes) {
-                assertThat(from.p2p.messaging().request(to.name, "echo", bytes(news), PATIENCE))
-                        .succeedsWithin(PATIENCE)
-                        .isEqualTo(bytes(news));
+                assertThat(from.p2p.messaging().request(to.name, "echo", bytes(update), AWAIT_TIMEOUT))
+                        .succeedsWithin(AWAIT_TIMEOUT)
+                        .isEqualTo(bytes(update));
             }
         }
     }
@@ -107,7 +107,7 @@ class RollingUpgradeTests {
                 .putLong(0)
                 .put(behindLength.duplicate())
                 .flip();
-        ByteBuffer speech = behindLength(ByteBuffer.wrap(MessagingProto.MessageHeader.newBuilder()
+        ByteBuffer laterFrame = behindLength(ByteBuffer.wrap(MessagingProto.MessageHeader.newBuilder()
                 .setKindValue(99)
                 .build()
                 .toByteArray()));
@@ -116,7 +116,7 @@ class RollingUpgradeTests {
                 new Frame(Protocols.MEMBERSHIP, message),
                 new Frame(Protocols.GOSSIP, gossip),
                 new Frame(Protocols.REPLICA, message),
-                new Frame(Protocols.MESSAGE, speech),
+                new Frame(Protocols.MESSAGE, laterFrame),
                 new Frame(Protocols.RELAY, behindLength),
                 new Frame(Protocols.STREAM + 1, message));
     }
@@ -139,7 +139,7 @@ class RollingUpgradeTests {
 
         final NodeId name;
         final BarrelP2p p2p;
-        final Set<String> heard = ConcurrentHashMap.newKeySet();
+        final Set<String> received = ConcurrentHashMap.newKeySet();
         final List<AuthenticationFailed> failures = new CopyOnWriteArrayList<>();
         final List<PeerDown> losses = new CopyOnWriteArrayList<>();
         private final ByzantineRuntime runtime;
@@ -172,7 +172,7 @@ class RollingUpgradeTests {
             p2p.gossip()
                     .subscribe(
                             "news",
-                            broadcast -> heard.add(StandardCharsets.UTF_8
+                            broadcast -> received.add(StandardCharsets.UTF_8
                                     .decode(broadcast.payload())
                                     .toString()));
             p2p.messaging().handle("echo", MessageHandler.replying(message -> message.payload()));
@@ -189,7 +189,7 @@ class RollingUpgradeTests {
                     && nodes.stream().filter(node -> node != this).allMatch(node -> runtime.isLinked(node.name));
         }
 
-        void sayWhatOnlyLaterVersionsKnow() {
+        void sendWhatOnlyLaterVersionsKnow() {
             List<Node> others = nodes.stream().filter(node -> node != this).toList();
             FRAMES_OF_LATER.forEach(frame -> others.forEach(node -> runtime.send(node.name, frame)));
         }

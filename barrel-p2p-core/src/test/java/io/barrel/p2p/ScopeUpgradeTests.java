@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class ScopeUpgradeTests {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(1);
 
     @TempDir
     Path base;
@@ -73,7 +73,7 @@ class ScopeUpgradeTests {
     /** Waits for three more ticks, and for a leader. There are never two. */
     private static void awaitWork(List<Object> instances, List<String> runs) {
         int before = runs.size();
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(20)).until(() -> {
+        await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
             long leaders = instances.stream()
                     .filter(instance -> ((BooleanSupplier) instance).getAsBoolean())
                     .count();

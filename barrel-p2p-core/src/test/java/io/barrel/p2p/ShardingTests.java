@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Partitions among nodes on loopback. */
 class ShardingTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int PARTITIONS = 16;
 
     private final ShardOptions options =
@@ -62,7 +62,7 @@ class ShardingTests extends LocalNodesTest {
         for (LocalNode node : nodes) {
             groups.add(node.p2p.shards().join("orders", options, new Worker()));
         }
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             Set<Integer> held = new HashSet<>();
             groups.forEach(group -> held.addAll(group.held()));
             assertThat(held).hasSize(PARTITIONS);
@@ -71,14 +71,14 @@ class ShardingTests extends LocalNodesTest {
         });
         nodes.get(1).p2p.retire().toCompletableFuture().get();
         nodes.get(1).p2p.stop();
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(groups.get(0).held().size() + groups.get(2).held().size())
                     .isEqualTo(PARTITIONS);
             assertThat(atWork).hasSize(PARTITIONS);
         });
         assertThat(overlaps).isEmpty();
         // A node learns of another's partitions a moment after that one has them.
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes.get(0).p2p.shards().groups())
                         .singleElement()
                         .satisfies(status -> {
@@ -90,11 +90,11 @@ class ShardingTests extends LocalNodesTest {
     @Test
     void partitionThatAResourceRefusesIsHeldAgainWithAGreaterFence() {
         ShardGroup group = start("n0").p2p.shards().join("orders", options, new Worker());
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(group.held()).hasSize(PARTITIONS));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(group.held()).hasSize(PARTITIONS));
         Fence first = group.held(3).orElseThrow();
         Fence recorded = new Fence(first.term() + (5_000L << 16), NodeId.of("gone@test"));
         group.refused(3, recorded);
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(group.held(3))
                         .hasValueSatisfying(fence -> assertThat(fence).isGreaterThan(recorded)));
     }

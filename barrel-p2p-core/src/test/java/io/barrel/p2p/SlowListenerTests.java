@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class SlowListenerTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int PARTITIONS = 32;
     private static final ShardOptions OPTIONS = ShardOptions.builder()
             .partitions(PARTITIONS)
@@ -74,7 +74,7 @@ class SlowListenerTests extends LocalNodesTest {
     }
 
     private static void until(Callable<Boolean> condition) {
-        await().atMost(PATIENCE).until(condition);
+        await().atMost(AWAIT_TIMEOUT).until(condition);
     }
 
     private static ReplicatedMap<String, String> map(BarrelP2p node) {
@@ -83,7 +83,7 @@ class SlowListenerTests extends LocalNodesTest {
 
     private static void stop(BarrelP2p node) {
         assertThat(CompletableFuture.runAsync(node::stop, task -> new Thread(task).start()))
-                .succeedsWithin(PATIENCE);
+                .succeedsWithin(AWAIT_TIMEOUT);
     }
 
     @Test
@@ -117,8 +117,8 @@ class SlowListenerTests extends LocalNodesTest {
         CompletableFuture<?> ended = checked.leadership().orElseThrow().lost().toCompletableFuture();
         checked.close();
 
-        assertThat(ended).succeedsWithin(PATIENCE);
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        assertThat(ended).succeedsWithin(AWAIT_TIMEOUT);
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(called).containsExactlyInAnyOrder("map", "leadership", "job");
             assertThat(acquired).hasSize(PARTITIONS);
         });
@@ -138,7 +138,7 @@ class SlowListenerTests extends LocalNodesTest {
             assertThat(log.warnings()).anyMatch(line -> line.contains("32 partitions of the group orders"));
         }
 
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
         assertThat(blocked).hasValue(8);
     }
 
@@ -157,7 +157,7 @@ class SlowListenerTests extends LocalNodesTest {
         }
 
         unblock();
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
     }
 
     @Test
@@ -185,8 +185,8 @@ class SlowListenerTests extends LocalNodesTest {
         for (int i = 0; i < written.length; i++) {
             written[i] = map(node).put("key" + i, "1").toCompletableFuture();
         }
-        assertThat(CompletableFuture.allOf(written)).succeedsWithin(PATIENCE);
-        Set<String> heard = ConcurrentHashMap.newKeySet();
+        assertThat(CompletableFuture.allOf(written)).succeedsWithin(AWAIT_TIMEOUT);
+        Set<String> received = ConcurrentHashMap.newKeySet();
         AtomicInteger interrupted = new AtomicInteger();
         CountDownLatch go = new CountDownLatch(1);
         List<Thread> threads = new CopyOnWriteArrayList<>();
@@ -194,7 +194,7 @@ class SlowListenerTests extends LocalNodesTest {
             threads.add(Thread.currentThread());
             try {
                 go.await();
-                heard.add(key);
+                received.add(key);
             } catch (InterruptedException e) {
                 interrupted.incrementAndGet();
                 Thread.currentThread().interrupt();
@@ -211,7 +211,7 @@ class SlowListenerTests extends LocalNodesTest {
 
         go.countDown();
         node.start();
-        until(() -> heard.size() == written.length);
+        until(() -> received.size() == written.length);
     }
 
     @Test

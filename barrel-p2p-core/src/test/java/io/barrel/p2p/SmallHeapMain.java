@@ -31,7 +31,7 @@ import org.awaitility.Awaitility;
 final class SmallHeapMain {
 
     private static final NodeId SERVER = NodeId.of("server@test");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
     private static final int ADDRESSES = 200;
     private static final int CALLERS = 64;
     private static final int ROUNDS = 5;
@@ -39,7 +39,7 @@ final class SmallHeapMain {
     private SmallHeapMain() {}
 
     public static void main(String[] args) throws Exception {
-        PrintStream answers = System.out;
+        PrintStream responses = System.out;
         System.setOut(System.err); // where the log goes
         String role = args[0];
         boolean serves = role.equals("serve");
@@ -54,25 +54,25 @@ final class SmallHeapMain {
             node.p2p.metrics().bindTo(meters);
             node.start();
             if (serves) {
-                answers.println(node.contact());
+                responses.println(node.contact());
                 BufferedReader questions = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
                 for (String next = questions.readLine(); next != null; next = questions.readLine()) {
-                    answers.println(next.equals("heap") ? heap() : taken(meters));
+                    responses.println(next.equals("heap") ? heap() : taken(meters));
                 }
                 return;
             }
             Awaitility.await()
-                    .atMost(PATIENCE)
+                    .atMost(AWAIT_TIMEOUT)
                     .until(() -> node.p2p.roster().members().size() > 1);
             Map<String, Integer> outcomes = role.equals("spread") ? spread(node.p2p.messaging()) : callers(node);
-            outcomes.forEach((outcome, count) -> answers.println(count + " " + outcome));
+            outcomes.forEach((outcome, count) -> responses.println(count + " " + outcome));
             if (role.equals("spread")) {
                 send(node.p2p.messaging(), 1)
-                        .forEach((outcome, count) -> answers.println("afterwards " + count + " " + outcome));
+                        .forEach((outcome, count) -> responses.println("afterwards " + count + " " + outcome));
             }
             // The last future completes a moment before what it took is given back.
-            Awaitility.await().atMost(PATIENCE).until(() -> taken(meters) == 0);
-            answers.println("nothing is taken");
+            Awaitility.await().atMost(AWAIT_TIMEOUT).until(() -> taken(meters) == 0);
+            responses.println("nothing is taken");
         }
     }
 
@@ -110,7 +110,7 @@ final class SmallHeapMain {
         List<CompletableFuture<String>> outcomes = new ArrayList<>();
         for (int i = 0; i < ADDRESSES; i++) {
             outcomes.add(messaging
-                    .request(SERVER, "a" + i, payload, PATIENCE)
+                    .request(SERVER, "a" + i, payload, AWAIT_TIMEOUT)
                     .handle((reply, failure) -> outcome(failure))
                     .toCompletableFuture());
         }
@@ -127,7 +127,7 @@ final class SmallHeapMain {
                 for (int round = 0; round < ROUNDS; round++) {
                     outcomes.add(node.p2p
                             .messaging()
-                            .request(SERVER, "a0", payload, PATIENCE)
+                            .request(SERVER, "a0", payload, AWAIT_TIMEOUT)
                             .handle((reply, failure) -> outcome(failure))
                             .toCompletableFuture()
                             .join());

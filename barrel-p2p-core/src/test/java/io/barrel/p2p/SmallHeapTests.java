@@ -26,25 +26,25 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallHeapTests {
 
     /** What classes and conversations that were not there before may take, in bytes. */
-    private static final long ROOM = 16 << 20;
+    private static final long HEAP_MARGIN = 16 << 20;
 
     @TempDir
     private Path directory;
 
     private Process server;
-    private BufferedReader answers;
+    private BufferedReader responses;
     private String contact;
 
     /** The heap of the server before the storm, in bytes. */
-    private long resting;
+    private long baselineHeap;
 
     @BeforeEach
     void startServer() throws IOException {
         server = start("serve");
-        answers = server.inputReader(StandardCharsets.UTF_8);
-        contact = answers.readLine();
+        responses = server.inputReader(StandardCharsets.UTF_8);
+        contact = responses.readLine();
         assertThat(contact).isNotNull();
-        resting = ask("heap");
+        baselineHeap = query("heap");
     }
 
     @AfterEach
@@ -87,13 +87,13 @@ class SmallHeapTests {
                 .filteredOn(line -> !line.startsWith("afterwards") && !line.startsWith("nothing"))
                 .allSatisfy(line -> assertThat(line).matches("\\d+ (ok|no memory)"))
                 .anySatisfy(line -> assertThat(line).endsWith(" ok"));
-        assertIsAtRest();
+        assertBackAtBaseline();
     }
 
     @Test
     void callersThatWaitForTheirAnswersAreServedInTurn() throws IOException {
         assertThat(outcomes("callers")).containsExactly("320 ok", "nothing is taken");
-        assertIsAtRest();
+        assertBackAtBaseline();
     }
 
     /** Its requests would wait for a minute. */
@@ -103,29 +103,29 @@ class SmallHeapTests {
         try {
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(10))
-                    .until(() -> ask("taken") > 1 << 20);
+                    .until(() -> query("taken") > 1 << 20);
         } finally {
             client.destroyForcibly();
         }
 
         await().atMost(Duration.ofSeconds(40))
-                .untilAsserted(() -> assertThat(ask("taken")).isLessThan(64 << 10));
-        assertThat(ask("heap")).isLessThan(resting + ROOM);
+                .untilAsserted(() -> assertThat(query("taken")).isLessThan(64 << 10));
+        assertThat(query("heap")).isLessThan(baselineHeap + HEAP_MARGIN);
     }
 
-    private long ask(String question) throws IOException {
+    private long query(String question) throws IOException {
         Writer questions = server.outputWriter(StandardCharsets.UTF_8);
         questions.write(question + '\n');
         questions.flush();
-        return Long.parseLong(answers.readLine());
+        return Long.parseLong(responses.readLine());
     }
 
-    private void assertIsAtRest() {
+    private void assertBackAtBaseline() {
         await().atMost(Duration.ofSeconds(10))
-                .untilAsserted(() -> assertThat(ask("heap")).isLessThan(resting + ROOM));
+                .untilAsserted(() -> assertThat(query("heap")).isLessThan(baselineHeap + HEAP_MARGIN));
         // Without the last receipt of a caller that has ended, a small reply is kept until the deadline of its
         // request.
         await().atMost(Duration.ofSeconds(90))
-                .untilAsserted(() -> assertThat(ask("taken")).isZero());
+                .untilAsserted(() -> assertThat(query("taken")).isZero());
     }
 }

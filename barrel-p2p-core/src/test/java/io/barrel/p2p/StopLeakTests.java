@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A servlet container looks for threads and thread-local values as soon as an application has stopped; {@code src/it/pre-release/war} has a real one. */
 class StopLeakTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path base;
@@ -37,12 +37,12 @@ class StopLeakTests {
                             new LocalNode(base, "second", builder -> builder.contactNodes(List.of(first.contact())))) {
                 first.p2p.messaging().handle("echo", message -> CompletableFuture.completedFuture(message.payload()));
                 second.start();
-                await().atMost(PATIENCE)
+                await().atMost(AWAIT_TIMEOUT)
                         .pollInSameThread()
                         .untilAsserted(() -> assertThat(second.p2p
                                         .messaging()
-                                        .request(first.name, "echo", ByteBuffer.allocate(1), PATIENCE))
-                                .succeedsWithin(PATIENCE));
+                                        .request(first.name, "echo", ByteBuffer.allocate(1), AWAIT_TIMEOUT))
+                                .succeedsWithin(AWAIT_TIMEOUT));
                 second.p2p.keyRotation().rotateCertificate();
             }
         });

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Links that are closed when nothing uses them. */
 class StreamLinkRetentionTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     @Test
     void openStreamKeepsTheLinkOfAPeerThatIsNotActive() {
@@ -34,11 +34,11 @@ class StreamLinkRetentionTests extends LocalNodesTest {
         }
 
         await().during(Duration.ofSeconds(1))
-                .atMost(PATIENCE)
+                .atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(from.p2p.connections()).hasSize(4));
 
         streams.forEach(stream -> stream.reset(0));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .untilAsserted(() -> assertThat(from.p2p.connections())
                         .allSatisfy(
                                 connection -> assertThat(connection.active()).isTrue()));

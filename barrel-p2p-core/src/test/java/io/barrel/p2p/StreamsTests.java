@@ -44,11 +44,11 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("FutureReturnValueIgnored") // the tests check what arrives
 class StreamsTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int LARGE = 20 << 20;
 
     private static <T> T get(CompletionStage<T> stage) {
-        assertThat(stage.toCompletableFuture()).succeedsWithin(PATIENCE);
+        assertThat(stage.toCompletableFuture()).succeedsWithin(AWAIT_TIMEOUT);
         return stage.toCompletableFuture().join();
     }
 
@@ -156,7 +156,7 @@ class StreamsTests extends LocalNodesTest {
             get(stream.finish());
             assertThat(stream.confirmed()).isEqualTo(LARGE);
         }
-        assertThat(received).succeedsWithin(PATIENCE).isEqualTo(sum(new ByteArrayInputStream(content)));
+        assertThat(received).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(sum(new ByteArrayInputStream(content)));
     }
 
     @Test
@@ -179,7 +179,7 @@ class StreamsTests extends LocalNodesTest {
             }
         }
 
-        assertThat(ended).succeedsWithin(PATIENCE);
+        assertThat(ended).succeedsWithin(AWAIT_TIMEOUT);
         ByteBuffer all = ByteBuffer.allocate(100 * 10_000 + 4_950);
         taken.forEach(all::put);
         assertThat(all.hasRemaining()).isFalse();
@@ -202,8 +202,8 @@ class StreamsTests extends LocalNodesTest {
                 stream.write(ByteBuffer.allocate(1 << 20));
             }
 
-            await().atMost(PATIENCE).until(() -> unread.stream().allMatch(stream -> stream.written() > 300_000));
-            get(a().p2p.messaging().request(b().name, "hello", ByteBuffer.allocate(10), PATIENCE));
+            await().atMost(AWAIT_TIMEOUT).until(() -> unread.stream().allMatch(stream -> stream.written() > 300_000));
+            get(a().p2p.messaging().request(b().name, "hello", ByteBuffer.allocate(10), AWAIT_TIMEOUT));
             try (PeerStream stream = open("read")) {
                 stream.output().write(random(1 << 20));
                 stream.output().close();
@@ -229,7 +229,7 @@ class StreamsTests extends LocalNodesTest {
 
         open("reset").reset(42);
 
-        assertThat(seen).succeedsWithin(PATIENCE).satisfies(failure -> {
+        assertThat(seen).succeedsWithin(AWAIT_TIMEOUT).satisfies(failure -> {
             assertThat(failure.failure()).isEqualTo(StreamFailure.RESET);
             assertThat(failure.code()).isEqualTo(42);
             assertThat(failure.node()).isEqualTo(a().name);
@@ -288,13 +288,13 @@ class StreamsTests extends LocalNodesTest {
         assertThat(get(b().p2p.streams().all())).hasSameSizeAs(open).noneMatch(StreamStatus::openedHere);
 
         open.get(0).reset(1);
-        await().atMost(PATIENCE).until(() -> !openMany().isCompletedExceptionally());
+        await().atMost(AWAIT_TIMEOUT).until(() -> !openMany().isCompletedExceptionally());
     }
 
     private CompletableFuture<PeerStream> openMany() {
         CompletableFuture<PeerStream> opened =
                 a().p2p.streams().open(b().name, "many").toCompletableFuture();
-        assertThat(opened.handle((stream, refused) -> true)).succeedsWithin(PATIENCE);
+        assertThat(opened.handle((stream, refused) -> true)).succeedsWithin(AWAIT_TIMEOUT);
         return opened;
     }
 
@@ -309,7 +309,7 @@ class StreamsTests extends LocalNodesTest {
         PeerStream stream = open("lost");
         OutputStream out = stream.output();
         out.write(new byte[100_000]);
-        await().atMost(PATIENCE).until(() -> stream.confirmed() == 100_000);
+        await().atMost(AWAIT_TIMEOUT).until(() -> stream.confirmed() == 100_000);
 
         b().close();
 
@@ -356,8 +356,8 @@ class StreamsTests extends LocalNodesTest {
             node.p2p.metrics().bindTo(registry);
             Gauge memory =
                     registry.get("barrel.p2p.memory.used").tag("kind", "sent").gauge();
-            await().atMost(PATIENCE).until(() -> memory.value() == 0);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT).until(() -> memory.value() == 0);
+            await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(
                             () -> assertThat(get(node.p2p.streams().all())).isEmpty());
         }

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 /** Handlers that take the messages of one sender in any order, over real QUIC on loopback. */
 class UnorderedHandlersTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final int CALLS = 40;
 
     private List<CompletionStage<ByteBuffer>> call(NodeId to, int calls) {
         List<CompletionStage<ByteBuffer>> replies = new ArrayList<>();
         for (int i = 0; i < calls; i++) {
             ByteBuffer payload = ByteBuffer.allocate(4).putInt(0, i);
-            replies.add(nodes.get(0).p2p.messaging().request(to, "meet", payload, PATIENCE));
+            replies.add(nodes.get(0).p2p.messaging().request(to, "meet", payload, AWAIT_TIMEOUT));
         }
         return replies;
     }
@@ -50,7 +50,7 @@ class UnorderedHandlersTests extends LocalNodesTest {
 
         for (int i = 0; i < CALLS; i++) {
             assertThat(replies.get(i))
-                    .succeedsWithin(PATIENCE)
+                    .succeedsWithin(AWAIT_TIMEOUT)
                     .isEqualTo(ByteBuffer.allocate(4).putInt(0, i));
         }
     }
@@ -68,8 +68,8 @@ class UnorderedHandlersTests extends LocalNodesTest {
             sent.add(caller.send(other, "meet", ByteBuffer.allocate(1)));
         }
 
-        sent.forEach(message -> assertThat(message).succeedsWithin(PATIENCE));
-        await().atMost(PATIENCE).until(() -> together.getCount() == 0);
+        sent.forEach(message -> assertThat(message).succeedsWithin(AWAIT_TIMEOUT));
+        await().atMost(AWAIT_TIMEOUT).until(() -> together.getCount() == 0);
     }
 
     @Test
@@ -92,7 +92,7 @@ class UnorderedHandlersTests extends LocalNodesTest {
         List<CompletionStage<ByteBuffer>> replies = call(nodes.get(1).name, 3);
 
         replies.forEach(reply -> assertThat(reply)
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(AWAIT_TIMEOUT)
                 .satisfies(missing -> assertThat(missing.getLong(0)).isEqualTo(1)));
     }
 
@@ -110,10 +110,10 @@ class UnorderedHandlersTests extends LocalNodesTest {
         handling.handle(
                 "meet",
                 MessageHandler.unordered(message ->
-                        CompletableFuture.completedFuture(handling.request(other, "end", message.payload(), PATIENCE)
+                        CompletableFuture.completedFuture(handling.request(other, "end", message.payload(), AWAIT_TIMEOUT)
                                 .toCompletableFuture()
                                 .get())));
 
-        call(other, CALLS).forEach(reply -> assertThat(reply).succeedsWithin(PATIENCE));
+        call(other, CALLS).forEach(reply -> assertThat(reply).succeedsWithin(AWAIT_TIMEOUT));
     }
 }

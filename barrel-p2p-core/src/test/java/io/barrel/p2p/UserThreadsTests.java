@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Code of the application runs on threads of its choice. */
 class UserThreadsTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     Path base;
@@ -41,7 +41,7 @@ class UserThreadsTests {
     @Test
     void listenersThatBlockDelayNoOther() {
         CompletableFuture<Void> end = new CompletableFuture<>();
-        CompletableFuture<Void> told = new CompletableFuture<>();
+        CompletableFuture<Void> notified = new CompletableFuture<>();
         int threads = GossipConfig.DEFAULT.listenerThreads();
         CountDownLatch blocked = new CountDownLatch(threads - 1);
         try (LocalNode node = new LocalNode(base, "listens", UnaryOperator.identity()).start()) {
@@ -53,11 +53,11 @@ class UserThreadsTests {
                 });
                 gossip.publish("slow" + i, new byte[1]);
             }
-            gossip.subscribe("other", broadcast -> told.complete(null));
-            await().atMost(PATIENCE).until(() -> blocked.getCount() == 0);
+            gossip.subscribe("other", broadcast -> notified.complete(null));
+            await().atMost(AWAIT_TIMEOUT).until(() -> blocked.getCount() == 0);
 
             gossip.publish("other", new byte[1]);
-            assertThat(told).succeedsWithin(PATIENCE);
+            assertThat(notified).succeedsWithin(AWAIT_TIMEOUT);
             end.complete(null);
         }
     }
@@ -84,22 +84,22 @@ class UserThreadsTests {
             CompletableFuture<ByteBuffer> answer = new CompletableFuture<>();
             peer.p2p.messaging().handle("late", message -> answer);
             peer.start();
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .until(() ->
                             threads.containsKey("events") && peer.p2p.roster().count(MemberStatus.ALIVE) == 2);
 
             peer.p2p.gossip().publish("news", new byte[1]);
-            assertThat(peer.p2p.messaging().request(node.name, "echo", ByteBuffer.allocate(1), PATIENCE))
-                    .succeedsWithin(PATIENCE);
+            assertThat(peer.p2p.messaging().request(node.name, "echo", ByteBuffer.allocate(1), AWAIT_TIMEOUT))
+                    .succeedsWithin(AWAIT_TIMEOUT);
             CompletableFuture<Void> reply = node.p2p
                     .messaging()
-                    .request(peer.name, "late", ByteBuffer.allocate(1), PATIENCE)
+                    .request(peer.name, "late", ByteBuffer.allocate(1), AWAIT_TIMEOUT)
                     .thenRun(() -> calledAs("replies"))
                     .toCompletableFuture();
             answer.complete(ByteBuffer.allocate(1));
-            assertThat(reply).succeedsWithin(PATIENCE);
+            assertThat(reply).succeedsWithin(AWAIT_TIMEOUT);
 
-            await().atMost(PATIENCE).until(() -> threads.size() == 4);
+            await().atMost(AWAIT_TIMEOUT).until(() -> threads.size() == 4);
             String port = node.p2p.node().orElseThrow().self().address().port() + "-";
             assertThat(threads)
                     .allSatisfy((what, thread) -> assertThat(thread)

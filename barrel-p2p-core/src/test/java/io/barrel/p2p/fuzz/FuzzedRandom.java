@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 /** Choices that a fuzzer makes: each takes bytes of its input, so that it can turn one without turning the others. */
 public final class FuzzedRandom implements RandomGenerator {
 
-    private static final int MOST_STEPS = 2_000;
+    private static final int MAX_STEPS = 2_000;
 
     private final FuzzedDataProvider data;
     private int steps;
@@ -19,7 +19,7 @@ public final class FuzzedRandom implements RandomGenerator {
 
     /** Whether the input has another step of a sequence. */
     public boolean hasMore() {
-        return data.remainingBytes() > 0 && steps++ < MOST_STEPS;
+        return data.remainingBytes() > 0 && steps++ < MAX_STEPS;
     }
 
     /** Another number each time when the input is used up: a search for an unused one terminates. */
@@ -49,8 +49,8 @@ public final class FuzzedRandom implements RandomGenerator {
     }
 
     /** Up to that many bytes. */
-    public byte[] bytes(int most) {
-        return data.consumeBytes(nextInt(most + 1));
+    public byte[] bytes(int max) {
+        return data.consumeBytes(nextInt(max + 1));
     }
 
     /** A number of few bits mostly, for what comes in order. */

@@ -30,11 +30,11 @@ class GossipConfigTests {
         "gossip.queue-bytes, 100, 1073741824",
         "gossip.listener-threads, 1, 10000"
     })
-    void boundsNameTheProperty(String property, long least, long greatest) {
-        for (long good : List.of(least, greatest)) {
+    void boundsNameTheProperty(String property, long min, long max) {
+        for (long good : List.of(min, max)) {
             assertThatCode(() -> with(property, good)).doesNotThrowAnyException();
         }
-        for (long bad : List.of(least - 1, greatest + 1)) {
+        for (long bad : List.of(min - 1, max + 1)) {
             assertThatExceptionOfType(InvalidConfigurationException.class)
                     .isThrownBy(() -> with(property, bad))
                     .withMessageContaining(property);

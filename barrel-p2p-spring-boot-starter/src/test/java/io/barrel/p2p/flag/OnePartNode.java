@@ -4,7 +4,7 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** As much of a node as flags need. What it does is done when a call returns. */
-public final class OnePartNode implements StateGateway, Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> {
+public final class OnePartNode implements StateGateway, Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> {
 
     private final NodeId self;
     private final FlagPart part;
@@ -77,10 +77,10 @@ public final class OnePartNode implements StateGateway, Effects<ReplicaEnvelope,
     }
 
     @Override
-    public void emit(PartOutput output) {
-        if (output instanceof PartOutput.Answered answered) {
-            answer = answered.answer();
-        } else if (output instanceof PartOutput.Emit emit) {
+    public void emit(StateOutput output) {
+        if (output instanceof StateOutput.CommandCompleted answered) {
+            answer = answered.result();
+        } else if (output instanceof StateOutput.Emit emit) {
             listener.accept(emit.event());
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
             others.forEach(other -> other.part.handle(new ReplicaInput.Delta(self, broadcast.entries()), 0));

@@ -13,7 +13,7 @@ class BroadcastRestartTests {
     private static final int BEFORE = 1;
     private static final int AFTER = 2;
 
-    private final List<Integer> heard = new ArrayList<>();
+    private final List<Integer> delivered = new ArrayList<>();
 
     @Test
     void subscriberGetsNothingTwiceThoughItsNodeRestarts() {
@@ -25,9 +25,9 @@ class BroadcastRestartTests {
                     .gossip()
                     .subscribe(
                             "news",
-                            broadcast -> heard.add((int) broadcast.payload().get()));
+                            broadcast -> delivered.add((int) broadcast.payload().get()));
             publish(cluster, BEFORE);
-            assertThat(heard).containsExactly(BEFORE);
+            assertThat(delivered).containsExactly(BEFORE);
 
             cluster.stop(restarted);
             cluster.restart(restarted);
@@ -35,7 +35,7 @@ class BroadcastRestartTests {
             publish(cluster, AFTER);
             cluster.advance(Duration.ofSeconds(5));
 
-            assertThat(heard).containsExactly(BEFORE, AFTER);
+            assertThat(delivered).containsExactly(BEFORE, AFTER);
         }
     }
 

@@ -73,8 +73,8 @@ final class CacheWorkload implements SimProtocols.Listener {
         if (notice instanceof EvictionNotice.Missed) {
             cache(node).clear();
             emptied.merge(node, 1, Integer::sum);
-        } else if (notice instanceof EvictionNotice.Received heard) {
-            for (Eviction eviction : heard.evictions()) {
+        } else if (notice instanceof EvictionNotice.Received received) {
+            for (Eviction eviction : received.evictions()) {
                 if (eviction.key() == null) {
                     cache(node).clear();
                 } else {

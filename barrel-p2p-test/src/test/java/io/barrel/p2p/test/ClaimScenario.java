@@ -51,8 +51,8 @@ final class ClaimScenario extends FullStackScenario {
             }
 
             @Override
-            public void clocks(int node, ClockSkewReport news) {
-                laws.clocks(node, news);
+            public void clocks(int node, ClockSkewReport report) {
+                laws.clocks(node, report);
             }
 
             @Override
@@ -81,12 +81,12 @@ final class ClaimScenario extends FullStackScenario {
     /** The application of each node that was started takes part. */
     private void enter() {
         for (int index = 0; index < size(); index++) {
-            int life = cluster().protocols().incarnation(index);
+            int incarnation = cluster().protocols().incarnation(index);
             if (!cluster().isUp(index)) {
                 leaders.gone(index);
                 shards.gone(index);
-            } else if (enteredInIncarnation.getOrDefault(index, -1) != life) {
-                enteredInIncarnation.put(index, life);
+            } else if (enteredInIncarnation.getOrDefault(index, -1) != incarnation) {
+                enteredInIncarnation.put(index, incarnation);
                 shards.enter(index, DIVISION);
                 if (index % 2 == 0) {
                     leaders.enter(index, ELECTION);

@@ -37,7 +37,7 @@ class ClockSimTests {
     private static final String MAP = "ledger";
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final Recorder told = new Recorder();
+    private final Recorder recorder = new Recorder();
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(5)
             .fullStack(SimSettings.DEFAULT.withMaps(MAP))
@@ -49,8 +49,8 @@ class ClockSimTests {
         private final List<NodeEvent> losses = new ArrayList<>();
 
         @Override
-        public void clocks(int node, ClockSkewReport news) {
-            clocks.computeIfAbsent(node, key -> new ArrayList<>()).add(news);
+        public void clocks(int node, ClockSkewReport report) {
+            clocks.computeIfAbsent(node, key -> new ArrayList<>()).add(report);
         }
 
         @Override
@@ -73,7 +73,7 @@ class ClockSimTests {
     }
 
     ClockSimTests() {
-        cluster.protocols().listen(told);
+        cluster.protocols().listen(recorder);
     }
 
     private static NodeId name(int node) {
@@ -147,18 +147,18 @@ class ClockSimTests {
     }
 
     @Test
-    void eachNodeNamesTheClockThatDiffersAndSaysWhenItIsRight() {
+    void eachNodeReportsTheSkewedClockAndItsRecovery() {
         clock(HOUR, 3);
         cluster.start(all());
         cluster.settle(Duration.ofMinutes(10));
-        assertThat(told.subjects(3)).containsOnly(Subject.SELF).hasSizeBetween(2, 5);
-        assertThat(told.last(3).comparison().localAhead()).isBetween(3_599_000L, 3_601_000L);
-        assertThat(told.subjects(0)).containsOnly(Subject.OTHERS).hasSizeBetween(2, 5);
-        assertThat(told.last(0).nodes()).containsExactly(name(3));
+        assertThat(recorder.subjects(3)).containsOnly(Subject.SELF).hasSizeBetween(2, 5);
+        assertThat(recorder.last(3).comparison().localAhead()).isBetween(3_599_000L, 3_601_000L);
+        assertThat(recorder.subjects(0)).containsOnly(Subject.OTHERS).hasSizeBetween(2, 5);
+        assertThat(recorder.last(0).nodes()).containsExactly(name(3));
         clock(Duration.ZERO, 3);
         seconds(60);
         for (int node = 0; node < NODES; node++) {
-            assertThat(told.last(node).recovered()).as("n%d", node).isTrue();
+            assertThat(recorder.last(node).recovered()).as("n%d", node).isTrue();
         }
     }
 
@@ -177,7 +177,7 @@ class ClockSimTests {
         speak("after");
         seconds(30);
         agree("before", "after");
-        assertThat(told.losses).isEmpty();
+        assertThat(recorder.losses).isEmpty();
         cluster.crash(node(4)).start(node(4));
         seconds(60);
         speak("late");
@@ -211,12 +211,12 @@ class ClockSimTests {
         speak("meanwhile");
         seconds(10);
         agree("before", "meanwhile");
-        assertThat(told.losses).isEmpty();
-        assertThat(told.last(2).subject()).isEqualTo(Subject.SELF);
+        assertThat(recorder.losses).isEmpty();
+        assertThat(recorder.last(2).subject()).isEqualTo(Subject.SELF);
         clock(Duration.ZERO, 2);
         cluster.settle(Duration.ofMinutes(2));
         agree("before", "meanwhile");
-        assertThat(told.last(2).recovered()).isTrue();
+        assertThat(recorder.last(2).recovered()).isTrue();
     }
 
     @Test

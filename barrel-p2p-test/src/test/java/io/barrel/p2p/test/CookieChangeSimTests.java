@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CookieChangeSimTests {
 
     private static final int NODES = 7;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration BETWEEN_RESTARTS = Duration.ofSeconds(1);
     private static final Cookie FORMER = Cookie.of("former");
     private static final Cookie PRESENT = Cookie.of("present");
@@ -69,7 +69,7 @@ class CookieChangeSimTests {
             restart(name, PRESENT);
             awaitWhole(network);
         }
-        network.time().advance(PATIENCE);
+        network.time().advance(TIMEOUT);
 
         assertThat(events)
                 .noneMatch(AuthenticationFailed.class::isInstance)
@@ -121,7 +121,7 @@ class CookieChangeSimTests {
                                                         .views()
                                                         .active()
                                                         .isEmpty()),
-                                PATIENCE))
+                                TIMEOUT))
                 .as("%s", running)
                 .isTrue();
         network.time().advance(BETWEEN_RESTARTS);

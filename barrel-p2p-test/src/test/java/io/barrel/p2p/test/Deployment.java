@@ -323,7 +323,7 @@ final class Deployment implements SimProtocols.Listener {
     }
 
     @Override
-    public void sync(int index, NodeOutput.OfSync output) {
+    public void sync(int index, NodeOutput.SyncEvent output) {
         if (output.output() instanceof SyncOutput.SetAside aside) {
             DeployedNode node = nodes(any -> any.index == index).get(0);
             addToTrace(node + " sets " + aside.entries().size() + " aside");

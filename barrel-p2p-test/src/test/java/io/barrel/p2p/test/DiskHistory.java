@@ -29,7 +29,7 @@ final class DiskHistory {
         return new EntryName(ofEntry.substring(0, Math.max(0, end)), ofEntry.substring(end + 1));
     }
 
-    void written(NodeOutput.Keep change) {
+    void written(NodeOutput.Persist change) {
         EntryName key = key(change.key().toStringUtf8());
         ReplicaEntry entry = change.entry();
         if (entry == null) {

@@ -211,9 +211,9 @@ class FullStackScenario extends FaultScenario {
         cluster().settle(Duration.ofSeconds(30));
         for (int index : present) {
             for (String text : texts) {
-                int heard = invariants.received(index, text);
-                if (heard != 1) {
-                    faults.add("n" + index + " heard " + text + " " + heard + " times");
+                int deliveries = invariants.received(index, text);
+                if (deliveries != 1) {
+                    faults.add("n" + index + " heard " + text + " " + deliveries + " times");
                 }
             }
         }

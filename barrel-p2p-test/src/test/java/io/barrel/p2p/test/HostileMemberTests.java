@@ -90,7 +90,7 @@ class HostileMemberTests {
     @Test
     void thousandFalseSuspicionsKillNobody() {
         for (int i = 0; i < 1_000; i++) {
-            tell(entry(VICTIM_NAME, victim().incarnation(), i, SUSPECT, LIAR_NAME));
+            publish(entry(VICTIM_NAME, victim().incarnation(), i, SUSPECT, LIAR_NAME));
             cluster.settle(Duration.ofMillis(20));
         }
         cluster.settle(Duration.ofMinutes(1));
@@ -196,7 +196,7 @@ class HostileMemberTests {
         cluster.crash(NodeSelector.node(VICTIM));
         for (int i = 0; i < 600; i++) {
             for (int accuser = 0; accuser < NODES; accuser++) {
-                tell(new RosterBroadcast.Vouch(VICTIM_NAME, incarnation, 0, NodeId.of("n" + accuser + "@sim")));
+                publish(new RosterBroadcast.Vouch(VICTIM_NAME, incarnation, 0, NodeId.of("n" + accuser + "@sim")));
             }
             cluster.settle(Duration.ofSeconds(1));
         }
@@ -238,15 +238,15 @@ class HostileMemberTests {
     }
 
     private void say(ReplicaEntry entry) {
-        tell(entry);
+        publish(entry);
         cluster.settle(Duration.ofMinutes(1));
     }
 
-    private void tell(ReplicaEntry entry) {
-        tell(new RosterBroadcast.Delta(List.of(entry)));
+    private void publish(ReplicaEntry entry) {
+        publish(new RosterBroadcast.Delta(List.of(entry)));
     }
 
-    private void tell(RosterBroadcast broadcast) {
+    private void publish(RosterBroadcast broadcast) {
         cluster.protocols().inject(LIAR, new NodeInput.Publish(TOPIC, RosterCodec.encode(broadcast)));
     }
 

@@ -116,14 +116,14 @@ class InMemoryClusterTests {
     void messagesThatAreSentTogetherShareFrames() {
         try (InMemoryCluster cluster = cluster(2)) {
             cluster.awaitConnected();
-            List<Integer> heard = new ArrayList<>();
+            List<Integer> delivered = new ArrayList<>();
             cluster.node(1)
                     .p2p()
                     .messaging()
                     .handle(
                             "numbers",
                             MessageHandler.consuming(
-                                    message -> heard.add(message.payload().getInt())));
+                                    message -> delivered.add(message.payload().getInt())));
             BarrelP2p sender = cluster.node(0).p2p();
             long before = framesSent(sender);
 
@@ -136,9 +136,9 @@ class InMemoryClusterTests {
                             .toCompletableFuture())
                     .toList();
             cluster.advanceUntil(
-                    () -> heard.size() == 500 && sent.stream().allMatch(CompletableFuture::isDone), MINUTE);
+                    () -> delivered.size() == 500 && sent.stream().allMatch(CompletableFuture::isDone), MINUTE);
 
-            assertThat(heard).isEqualTo(IntStream.range(0, 500).boxed().toList());
+            assertThat(delivered).isEqualTo(IntStream.range(0, 500).boxed().toList());
             assertThat(framesSent(sender) - before).isLessThan(50);
         }
     }

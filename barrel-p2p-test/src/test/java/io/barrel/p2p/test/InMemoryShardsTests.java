@@ -35,7 +35,7 @@ class InMemoryShardsTests {
 
     private static final int PARTITIONS = 64;
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final InMemoryCluster cluster = TestCluster.builder(2).seed(1).inMemory();
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.shard");
@@ -71,7 +71,7 @@ class InMemoryShardsTests {
 
         ShardGroup joinAndGetAll() {
             ShardGroup group = join();
-            cluster.await(() -> has.size() == PARTITIONS, PATIENCE);
+            cluster.await(() -> has.size() == PARTITIONS, TIMEOUT);
             return group;
         }
 
@@ -301,7 +301,7 @@ class InMemoryShardsTests {
         };
 
         CompletableFuture<Void> retired = cluster.node(0).p2p().retire().toCompletableFuture();
-        cluster.await(() -> retired.isDone() && second.has.size() == PARTITIONS, PATIENCE);
+        cluster.await(() -> retired.isDone() && second.has.size() == PARTITIONS, TIMEOUT);
 
         assertThat(overlaps).isEmpty();
         assertThat(longestGap).isLessThan(SECOND);
@@ -319,7 +319,7 @@ class InMemoryShardsTests {
 
         CompletableFuture<Void> retired =
                 cluster.node(0).p2p().retire(Duration.ofSeconds(5)).toCompletableFuture();
-        cluster.await(() -> retired.isDone() && second.has.size() == PARTITIONS, PATIENCE);
+        cluster.await(() -> retired.isDone() && second.has.size() == PARTITIONS, TIMEOUT);
 
         assertThat(cluster.now().minus(start)).isLessThan(Duration.ofSeconds(6));
         assertThat(retired).failsWithin(Duration.ZERO).withThrowableThat().withCauseInstanceOf(TimeoutException.class);
@@ -339,7 +339,7 @@ class InMemoryShardsTests {
         first.onLost = partition -> cluster.advance(Duration.ofMillis(10));
 
         cluster.stop(cluster.node(0));
-        cluster.await(() -> second.has.size() == PARTITIONS, PATIENCE);
+        cluster.await(() -> second.has.size() == PARTITIONS, TIMEOUT);
 
         assertThat(first.has).isEmpty();
         assertThat(overlaps).isEmpty();

@@ -106,7 +106,7 @@ class JoiningTests {
     }
 
     @Test
-    void nodeThatReachesNobodySaysWhomItTriedAndWhyInEverLongerPausesUntilItIsJoined() {
+    void nodeThatReachesNobodyLogsItsAttemptsWithBackoffUntilItIsJoined() {
         MemoryHost hub = host(1);
         BarrelP2p a = start(node(A, host(2)).contactNodes(List.of(contact(hub), "b@10.0.0.3:9100")), host(2));
         advance(9);
@@ -133,7 +133,7 @@ class JoiningTests {
     }
 
     @Test
-    void nodeThatIsRefusedSaysByWhomAndWhatToCheck() {
+    void refusedNodeLogsByWhomAndWhatToCheck() {
         MemoryHost hub = host(1);
         start(node(A, hub), hub);
         BarrelP2p b = start(

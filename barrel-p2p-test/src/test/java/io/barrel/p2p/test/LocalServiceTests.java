@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class LocalServiceTests {
 
     private static final String SERVICE = "shop";
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final InMemoryCluster cluster = TestCluster.inMemory(2);
     private final TestNode own = cluster.node(0);
@@ -37,7 +37,7 @@ class LocalServiceTests {
     @BeforeEach
     void connect() {
         cluster.awaitConnected();
-        cluster.advance(PATIENCE);
+        cluster.advance(TIMEOUT);
     }
 
     @AfterEach
@@ -58,14 +58,14 @@ class LocalServiceTests {
 
         assertThat(call(own)).isEqualTo("local");
         own.p2p().services().cast(SERVICE, ByteBuffer.allocate(0));
-        cluster.advance(PATIENCE);
+        cluster.advance(TIMEOUT);
         assertThat(own.p2p().services().services()).isEmpty();
         assertThat(other.p2p().services().services()).isEmpty();
 
         // As a member would, whose registry is out of date.
         CompletionStage<ByteBuffer> stale = other.p2p()
                 .messaging()
-                .request(own.name(), ServiceNames.address(SERVICE), ByteBuffer.allocate(0), PATIENCE);
+                .request(own.name(), ServiceNames.address(SERVICE), ByteBuffer.allocate(0), TIMEOUT);
         assertThatExceptionOfType(CompletionException.class)
                 .isThrownBy(() -> text(stale))
                 .havingCause()
@@ -85,7 +85,7 @@ class LocalServiceTests {
     void memberThatOffersTheServiceGoesBeforeTheLocalOne() {
         registerLocally();
         other.p2p().services().register(SERVICE, Map.of(), answering("other"));
-        cluster.advance(PATIENCE);
+        cluster.advance(TIMEOUT);
         assertThat(call(own)).isEqualTo("other");
 
         own.p2p().services().register(SERVICE, Map.of(), answering("own"));
@@ -104,12 +104,12 @@ class LocalServiceTests {
     }
 
     private String call(TestNode caller) {
-        return text(caller.p2p().services().call(SERVICE, ByteBuffer.allocate(0), PATIENCE));
+        return text(caller.p2p().services().call(SERVICE, ByteBuffer.allocate(0), TIMEOUT));
     }
 
     private String text(CompletionStage<ByteBuffer> reply) {
         CompletableFuture<ByteBuffer> future = reply.toCompletableFuture();
-        cluster.advanceUntil(future::isDone, PATIENCE);
+        cluster.advanceUntil(future::isDone, TIMEOUT);
         return UTF_8.decode(future.join()).toString();
     }
 }

@@ -65,11 +65,11 @@ class LogOfAClusterTests {
         Deque<String> story = new ArrayDeque<>();
         for (ILoggingEvent event : logged.list) {
             if (event.getLevel() == Level.INFO && isOf(event, node)) {
-                String told = event.getFormattedMessage().replaceFirst(".*(Joined|failed|came back).*: ", "$1: ");
-                if (!story.isEmpty() && verb(story.getLast()).equals(verb(told))) {
+                String line = event.getFormattedMessage().replaceFirst(".*(Joined|failed|came back).*: ", "$1: ");
+                if (!story.isEmpty() && verb(story.getLast()).equals(verb(line))) {
                     story.removeLast();
                 }
-                story.add(told);
+                story.add(line);
             }
         }
         return List.copyOf(story);
@@ -80,7 +80,7 @@ class LogOfAClusterTests {
                 .anyMatch(pair -> pair.key.equals("node") && pair.value.equals(node.name()));
     }
 
-    private static String verb(String told) {
-        return told.substring(0, told.indexOf(':'));
+    private static String verb(String line) {
+        return line.substring(0, line.indexOf(':'));
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LossyReturnTests {
 
     private static final int ADDRESSES = 64;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final QuicCluster cluster = TestCluster.builder(2).quic();
     private final TestNode sender = cluster.node(0);
@@ -41,7 +41,7 @@ class LossyReturnTests {
         cluster.proxy(sender).faults(Direction.TO_TARGET, half);
 
         for (int round = 0; round < 2; round++) {
-            assertThat(sendToAll()).succeedsWithin(PATIENCE);
+            assertThat(sendToAll()).succeedsWithin(TIMEOUT);
         }
     }
 
@@ -49,7 +49,7 @@ class LossyReturnTests {
         return CompletableFuture.allOf(IntStream.range(0, ADDRESSES)
                 .mapToObj(i -> sender.p2p()
                         .messaging()
-                        .request(receiver.name(), "sink-" + i, ByteBuffer.allocate(1 << 20), PATIENCE)
+                        .request(receiver.name(), "sink-" + i, ByteBuffer.allocate(1 << 20), TIMEOUT)
                         .toCompletableFuture())
                 .toArray(CompletableFuture[]::new));
     }

@@ -113,7 +113,7 @@ class MapSimTests {
         cluster.protocols().inject(4, new NodeInput.Received(liar, new GossipFrame(0, junk)));
         assertThat(refused).isNotEmpty().allSatisfy(what -> {
             assertThat(what.refusal()).isEqualTo(Refusal.MALFORMED);
-            assertThat(what.what()).contains("barrel_p2p:map:" + MAP);
+            assertThat(what.kind()).contains("barrel_p2p:map:" + MAP);
         });
     }
 }

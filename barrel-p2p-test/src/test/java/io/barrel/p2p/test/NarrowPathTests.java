@@ -25,7 +25,7 @@ class NarrowPathTests {
     private static final int NARROW = 1_232;
 
     private static final int LARGE = 1 << 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** A path that QUIC cannot use, though keep-alives pass. */
     private static final int USELESS = 900;
@@ -44,7 +44,7 @@ class NarrowPathTests {
                     .handle("echo", message -> CompletableFuture.completedFuture(copy(message.payload())));
         }
         cluster.awaitConnected();
-        cluster.await(() -> cluster.nodes().stream().allMatch(NarrowPathTests::isSettled), PATIENCE);
+        cluster.await(() -> cluster.nodes().stream().allMatch(NarrowPathTests::isSettled), TIMEOUT);
     }
 
     @AfterEach
@@ -84,7 +84,7 @@ class NarrowPathTests {
         limit(USELESS);
         CompletableFuture<Integer> reply = request(a, b, 100_000);
 
-        cluster.await(() -> a.activePeers().isEmpty() || b.activePeers().isEmpty(), PATIENCE);
+        cluster.await(() -> a.activePeers().isEmpty() || b.activePeers().isEmpty(), TIMEOUT);
         cluster.heal();
 
         assertThat(reply.join()).isEqualTo(100_000);
@@ -106,7 +106,7 @@ class NarrowPathTests {
     private static CompletableFuture<Integer> request(TestNode from, TestNode to, int bytes) {
         return from.p2p()
                 .messaging()
-                .request(to.name(), "echo", ByteBuffer.allocate(bytes), PATIENCE)
+                .request(to.name(), "echo", ByteBuffer.allocate(bytes), TIMEOUT)
                 .thenApply(ByteBuffer::remaining)
                 .toCompletableFuture();
     }

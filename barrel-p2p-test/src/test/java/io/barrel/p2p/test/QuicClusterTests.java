@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class QuicClusterTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** The defaults with periods short enough for a test. */
     static final HyParViewConfig QUICK = new HyParViewConfig(
@@ -88,13 +88,13 @@ class QuicClusterTests {
             cluster.await(
                     () -> cluster.nodes().stream()
                             .allMatch(node -> node.activePeers().contains(name)),
-                    PATIENCE);
+                    TIMEOUT);
 
             cluster.awaitConnected();
 
             cluster.stop(cluster.node(1));
             cluster.awaitConnected();
-            cluster.await(() -> cluster.node(0).activePeers().equals(Set.of(name)), PATIENCE);
+            cluster.await(() -> cluster.node(0).activePeers().equals(Set.of(name)), TIMEOUT);
         }
     }
 
@@ -105,8 +105,8 @@ class QuicClusterTests {
             TestNode alone = cluster.node(2);
 
             cluster.partition(alone);
-            cluster.await(() -> alone.activePeers().isEmpty() && !isPeer(cluster.node(0), alone), PATIENCE);
-            cluster.await(() -> isPeer(cluster.node(0), cluster.node(1)), PATIENCE);
+            cluster.await(() -> alone.activePeers().isEmpty() && !isPeer(cluster.node(0), alone), TIMEOUT);
+            cluster.await(() -> isPeer(cluster.node(0), cluster.node(1)), TIMEOUT);
             cluster.heal();
 
             cluster.awaitConnected();
@@ -123,7 +123,7 @@ class QuicClusterTests {
             cluster.await(
                     () -> cluster.node(0).activePeers().isEmpty()
                             && cluster.node(1).activePeers().isEmpty(),
-                    PATIENCE);
+                    TIMEOUT);
         }
     }
 
@@ -132,20 +132,20 @@ class QuicClusterTests {
         try (QuicCluster cluster = patient(2)) {
             cluster.awaitConnected();
             TestNode paused = cluster.node(1);
-            cluster.await(() -> paused.events().size() == 3, PATIENCE);
+            cluster.await(() -> paused.events().size() == 3, TIMEOUT);
 
             cluster.pause(paused);
-            cluster.await(() -> cluster.node(0).activePeers().isEmpty(), PATIENCE);
+            cluster.await(() -> cluster.node(0).activePeers().isEmpty(), TIMEOUT);
             assertThat(paused.activePeers()).containsExactly(cluster.node(0).name());
             assertThat(paused.events()).hasSize(3);
             cluster.resume(paused);
 
-            cluster.await(() -> isPeer(cluster.node(0), paused) && isPeer(paused, cluster.node(0)), PATIENCE);
+            cluster.await(() -> isPeer(cluster.node(0), paused) && isPeer(paused, cluster.node(0)), TIMEOUT);
         }
     }
 
     @Test
-    void crashedNodeSaysNothingAndIsTheSameWhenItStartsAgain() {
+    void crashedNodeIsSilentAndKeepsItsIdentityOnRestart() {
         try (QuicCluster cluster = cluster(2)) {
             cluster.awaitConnected();
             TestNode crashing = cluster.node(1);
@@ -154,7 +154,7 @@ class QuicClusterTests {
             cluster.crash(crashing);
             cluster.await(
                     () -> cluster.node(0).events().contains(new PeerDown(crashing.name(), DownReason.NODEDOWN)),
-                    PATIENCE);
+                    TIMEOUT);
             assertThat(crashing.events()).noneMatch(event -> event instanceof PeerDown);
             cluster.restart(crashing);
             cluster.awaitConnected();
@@ -171,7 +171,7 @@ class QuicClusterTests {
             cluster.stop(cluster.node(1));
 
             PeerDown graceful = new PeerDown(cluster.node(1).name(), DownReason.GRACEFUL);
-            cluster.await(() -> cluster.node(0).events().contains(graceful), PATIENCE);
+            cluster.await(() -> cluster.node(0).events().contains(graceful), TIMEOUT);
         }
     }
 
@@ -179,7 +179,7 @@ class QuicClusterTests {
     void eightOfTenThatStopTogetherAreSeenToLeaveByTheOthers() {
         try (QuicCluster cluster = cluster(10)) {
             cluster.await(
-                    () -> cluster.nodes().stream().allMatch(node -> count(node, MemberStatus.ALIVE) == 10), PATIENCE);
+                    () -> cluster.nodes().stream().allMatch(node -> count(node, MemberStatus.ALIVE) == 10), TIMEOUT);
 
             // Each with a thread of its own: to stop blocks until the farewell is over.
             CompletableFuture<?>[] stops = cluster.nodes().subList(2, 10).stream()
@@ -188,7 +188,7 @@ class QuicClusterTests {
             CompletableFuture.allOf(stops).join();
 
             List<TestNode> staying = cluster.nodes().subList(0, 2);
-            cluster.await(() -> staying.stream().allMatch(node -> count(node, MemberStatus.LEFT) == 8), PATIENCE);
+            cluster.await(() -> staying.stream().allMatch(node -> count(node, MemberStatus.LEFT) == 8), TIMEOUT);
         }
     }
 
@@ -203,7 +203,7 @@ class QuicClusterTests {
             cluster.loss(0.1);
             long before = forwarded(cluster);
 
-            cluster.await(() -> forwarded(cluster) > before + 20, PATIENCE);
+            cluster.await(() -> forwarded(cluster) > before + 20, TIMEOUT);
 
             assertThat(cluster.events()).noneMatch(event -> event.event() instanceof PeerDown);
         }
@@ -213,12 +213,12 @@ class QuicClusterTests {
     void linkSurvivesTheRebindingOfItsNat() {
         try (QuicCluster cluster = patient(2)) {
             cluster.awaitConnected();
-            cluster.await(() -> cluster.nodes().stream().allMatch(QuicClusterTests::isSettled), PATIENCE);
+            cluster.await(() -> cluster.nodes().stream().allMatch(QuicClusterTests::isSettled), TIMEOUT);
             List<Instant> links = links(cluster);
 
             cluster.nodes().forEach(node -> cluster.proxy(node).rebind());
             long then = forwarded(cluster);
-            cluster.await(() -> forwarded(cluster) > then + 20, PATIENCE);
+            cluster.await(() -> forwarded(cluster) > then + 20, TIMEOUT);
 
             assertThat(links(cluster)).isEqualTo(links);
             assertThat(cluster.events()).noneMatch(event -> event.event() instanceof PeerDown);

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class RelayedLinkTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(60);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final RelayConfig QUICK = new RelayConfig(256, Duration.ofSeconds(1), 32);
 
@@ -46,7 +46,7 @@ class RelayedLinkTests {
         cluster.await(
                 () -> cluster.nodes().stream()
                         .allMatch(node -> node.p2p().roster().count(MemberStatus.ALIVE) == nodes),
-                PATIENCE);
+                AWAIT_TIMEOUT);
         cluster.nodes()
                 .forEach(node -> node.p2p()
                         .messaging()
@@ -60,7 +60,7 @@ class RelayedLinkTests {
         cluster.cut(one, other);
         cluster.cut(other, one);
         cluster.await(
-                () -> connection(one, other).isEmpty() && connection(other, one).isEmpty(), PATIENCE);
+                () -> connection(one, other).isEmpty() && connection(other, one).isEmpty(), AWAIT_TIMEOUT);
     }
 
     private static Optional<Connection> connection(TestNode from, TestNode to) {
@@ -84,7 +84,7 @@ class RelayedLinkTests {
 
     private static <T> T get(CompletionStage<T> stage) {
         return stage.toCompletableFuture()
-                .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .orTimeout(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
@@ -117,7 +117,7 @@ class RelayedLinkTests {
 
             cluster.heal();
             cluster.await(
-                    () -> connection(one, other).isPresent() && via(one, other).isEmpty(), PATIENCE);
+                    () -> connection(one, other).isPresent() && via(one, other).isEmpty(), AWAIT_TIMEOUT);
             assertThat(request(one, other)).isEqualTo(one.name() + " to " + other.name());
         }
     }
@@ -140,7 +140,7 @@ class RelayedLinkTests {
                     () -> isNewer(one, other, before)
                             && isNewer(other, one, before)
                             && isNewer(one, cluster.node(0), before),
-                    PATIENCE);
+                    AWAIT_TIMEOUT);
             assertThat(request(one, other)).isEqualTo(one.name() + " to " + other.name());
             assertThat(request(other, one)).isEqualTo(other.name() + " to " + one.name());
             assertThat(via(one, other)).isEqualTo(via).isNotEmpty();
@@ -178,9 +178,9 @@ class RelayedLinkTests {
         try (QuicCluster cluster = cluster(3, QUICK)) {
             TestNode one = cluster.node(1);
             TestNode other = cluster.node(2);
-            List<Integer> heard = new ArrayList<>();
+            List<Integer> delivered = new ArrayList<>();
             other.p2p().messaging().handle("numbers", MessageHandler.replying(message -> {
-                heard.add(message.payload().getInt());
+                delivered.add(message.payload().getInt());
                 return ByteBuffer.allocate(0);
             }));
             cutBetween(cluster, one, other);
@@ -198,7 +198,7 @@ class RelayedLinkTests {
                     .toArray(CompletableFuture[]::new);
             get(CompletableFuture.allOf(all));
 
-            assertThat(heard).isEqualTo(IntStream.range(0, count).boxed().toList());
+            assertThat(delivered).isEqualTo(IntStream.range(0, count).boxed().toList());
             assertThat(via(one, other)).containsExactly(cluster.node(0).name());
         }
     }
@@ -220,7 +220,7 @@ class RelayedLinkTests {
 
             CountDownLatch ended = new CountDownLatch(sent.size());
             sent.forEach(stage -> stage.whenComplete((done, failure) -> ended.countDown()));
-            assertThat(ended.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+            assertThat(ended.await(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
             List<CompletionStage<Void>> refused = sent.stream()
                     .filter(stage -> stage.toCompletableFuture().isCompletedExceptionally())
                     .toList();

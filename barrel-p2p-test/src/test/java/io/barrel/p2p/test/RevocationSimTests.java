@@ -28,7 +28,7 @@ class RevocationSimTests {
     private static final NodeIdentity ADMIN = NodeIdentity.generate(new SecureRandom());
     private static final NodeIdentity STRANGER = NodeIdentity.generate(new SecureRandom());
 
-    private final Set<Integer> told = new TreeSet<>();
+    private final Set<Integer> notified = new TreeSet<>();
     private final SimCluster cluster = SimCluster.of(NODES).seed(11).fullStack(SimSettings.DEFAULT);
 
     RevocationSimTests() {
@@ -37,7 +37,7 @@ class RevocationSimTests {
             @Override
             public void event(int node, NodeEvent event) {
                 if (event instanceof NodeRevoked revoked && revoked.node().equals(NAME)) {
-                    told.add(node);
+                    notified.add(node);
                 }
             }
         });
@@ -68,7 +68,7 @@ class RevocationSimTests {
         cluster.settle(Duration.ofSeconds(5));
 
         assertBarred();
-        assertThat(told).hasSizeBetween(NODES - 1, NODES);
+        assertThat(notified).hasSizeBetween(NODES - 1, NODES);
 
         cluster.settle(Duration.ofMinutes(30));
         assertBarred();
@@ -124,7 +124,7 @@ class RevocationSimTests {
                 .containsExactly(3);
         assertThat(cluster.hasActive(3, THIEF)).isFalse();
         assertThat(cluster.connected()).isTrue();
-        assertThat(told).containsExactly(3);
+        assertThat(notified).containsExactly(3);
     }
 
     @Test

@@ -37,7 +37,7 @@ class RosterSimTests {
     /** Silence of 1.5 s and a redial of at least half a second, as real links have them. */
     private static final SimTimes TIMES = new SimTimes(1, 20, 2_000, 2_500, 1_000, 3_000, 30_000);
 
-    private final Recorder told = new Recorder();
+    private final Recorder recorder = new Recorder();
 
     /** What nodes reported about members, and the broadcasts they delivered. */
     private static final class Recorder implements SimProtocols.Listener {
@@ -71,7 +71,7 @@ class RosterSimTests {
                 .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())
                 .settle(Duration.ofMinutes(3));
-        cluster.protocols().listen(told);
+        cluster.protocols().listen(recorder);
         return cluster;
     }
 
@@ -98,7 +98,7 @@ class RosterSimTests {
         cluster.protocols().publish(7, "topic", new byte[] {1});
         cluster.settle(Duration.ofSeconds(5));
 
-        assertThat(told.delivered).hasSize(NODES).values().containsOnly(1);
+        assertThat(recorder.delivered).hasSize(NODES).values().containsOnly(1);
         cluster.settle(Duration.ofMinutes(5));
         cluster.protocols().measure(false);
         cluster.settle(Duration.ofMinutes(5));
@@ -113,14 +113,14 @@ class RosterSimTests {
 
         cluster.crash(node(9)).settle(Duration.ofSeconds(30));
 
-        assertThat(told.downs).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n9@sim"));
-        assertThat(told.suspicions).hasSize(NODES - 1).doesNotHaveDuplicates();
+        assertThat(recorder.downs).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n9@sim"));
+        assertThat(recorder.suspicions).hasSize(NODES - 1).doesNotHaveDuplicates();
         for (int index : cluster.up()) {
             assertThat(statuses(cluster, index)).containsEntry(NodeId.of("n9@sim"), MemberStatus.DEAD);
         }
         cluster.settle(Duration.ofMinutes(5));
         assertSameReplicas(cluster);
-        assertThat(told.downs).hasSize(NODES - 1);
+        assertThat(recorder.downs).hasSize(NODES - 1);
     }
 
     @Test
@@ -134,7 +134,7 @@ class RosterSimTests {
 
         cluster.leave(node(4)).settle(Duration.ofSeconds(1));
 
-        assertThat(told.downs).hasSize(NODES - 1).allMatch(line -> line.endsWith("of n4@sim left"));
+        assertThat(recorder.downs).hasSize(NODES - 1).allMatch(line -> line.endsWith("of n4@sim left"));
     }
 
     @Test
@@ -143,11 +143,11 @@ class RosterSimTests {
 
         cluster.stop(node(4)).settle(Duration.ofSeconds(30));
 
-        assertThat(told.downs)
+        assertThat(recorder.downs)
                 .hasSize(NODES - 1)
                 .doesNotHaveDuplicates()
                 .allMatch(line -> line.endsWith("of n4@sim left"));
-        assertThat(told.suspicions).isEmpty();
+        assertThat(recorder.suspicions).isEmpty();
         for (int index : cluster.up()) {
             assertThat(statuses(cluster, index)).containsEntry(NodeId.of("n4@sim"), MemberStatus.LEFT);
             assertThat(cluster.protocols().gossip(index).eager()).doesNotContain(NodeId.of("n4@sim"));
@@ -167,7 +167,7 @@ class RosterSimTests {
                     .settle(Duration.ofSeconds(30));
         }
 
-        assertThat(told.downs).isEmpty();
+        assertThat(recorder.downs).isEmpty();
         assertThat(cluster.protocols().members(0)).hasSize(NODES);
     }
 
@@ -178,8 +178,8 @@ class RosterSimTests {
 
         cluster.pause(node(6)).settle(Duration.ofSeconds(30)).resume(node(6)).settle(Duration.ofMinutes(2));
 
-        assertThat(told.downs).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n6@sim"));
-        assertThat(told.ups).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n6@sim"));
+        assertThat(recorder.downs).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n6@sim"));
+        assertThat(recorder.ups).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n6@sim"));
         assertSameReplicas(cluster);
     }
 
@@ -189,16 +189,16 @@ class RosterSimTests {
         SimCluster cluster = joined(seed);
 
         cluster.partition(node(5)).settle(Duration.ofMinutes(3));
-        assertThat(told.downs)
+        assertThat(recorder.downs)
                 .filteredOn(line -> !line.endsWith("of n5@sim"))
                 .allMatch(line -> line.startsWith("5 of"));
-        told.downs.clear();
-        told.ups.clear();
+        recorder.downs.clear();
+        recorder.ups.clear();
         cluster.heal().settle(Duration.ofMinutes(5));
 
         // It may go on to give others up until it has found one of them.
-        assertThat(told.downs).allMatch(line -> line.startsWith("5 of"));
-        assertThat(told.ups)
+        assertThat(recorder.downs).allMatch(line -> line.startsWith("5 of"));
+        assertThat(recorder.ups)
                 .filteredOn(line -> line.endsWith("of n5@sim"))
                 .hasSize(NODES - 1)
                 .doesNotHaveDuplicates();
@@ -244,7 +244,7 @@ class RosterSimTests {
 
         assertThat(member(cluster, 2, "n9@sim").incarnation()).isGreaterThan(before);
         assertThat(member(cluster, 2, "n9@sim").status()).isEqualTo(MemberStatus.ALIVE);
-        assertThat(told.downs).isEmpty();
+        assertThat(recorder.downs).isEmpty();
         assertSameReplicas(cluster);
     }
 
@@ -256,7 +256,7 @@ class RosterSimTests {
         cluster.protocols().publish(3, "topic", ByteBuffer.allocate(4).array());
         cluster.settle(Duration.ofSeconds(5));
 
-        assertThat(told.delivered).hasSize(NODES).values().containsOnly(2);
+        assertThat(recorder.delivered).hasSize(NODES).values().containsOnly(2);
     }
 
     private static Member member(SimCluster cluster, int index, String node) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 class RotationUnderLoadTests {
 
     private static final Logger log = LoggerFactory.getLogger(RotationUnderLoadTests.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int NODES = 5;
 
     /** Requests that are answered between two rotations. */
@@ -42,7 +42,7 @@ class RotationUnderLoadTests {
         cluster.await(
                 () -> cluster.nodes().stream()
                         .allMatch(node -> node.p2p().roster().count(MemberStatus.ALIVE) == NODES),
-                PATIENCE);
+                TIMEOUT);
         return cluster;
     }
 
@@ -71,7 +71,7 @@ class RotationUnderLoadTests {
 
     private static void awaitSome(QuicCluster cluster, RequestStream requests) {
         long before = requests.answered();
-        cluster.await(() -> requests.answered() >= before + SOME, PATIENCE);
+        cluster.await(() -> requests.answered() >= before + SOME, TIMEOUT);
     }
 
     private static long count(TestNode node, Class<?> event) {
@@ -87,7 +87,7 @@ class RotationUnderLoadTests {
             cluster.await(
                     () -> cluster.nodes().stream()
                             .allMatch(node -> node.p2p().connections().size() == NODES - 1),
-                    PATIENCE);
+                    TIMEOUT);
             long downs = cluster.events().stream()
                     .filter(event -> event.event() instanceof PeerDown)
                     .count();
@@ -99,7 +99,7 @@ class RotationUnderLoadTests {
                         .keyRotation()
                         .rotateCertificate(); // makes all links new, and so shows the new identity to all
                 for (TestNode other : others(cluster, node)) {
-                    cluster.await(() -> pin(other, node).publicKey().equals(key(node)), PATIENCE);
+                    cluster.await(() -> pin(other, node).publicKey().equals(key(node)), TIMEOUT);
                     assertThat(pin(other, node).source()).isEqualTo(Pin.Source.SUCCESSION);
                     assertThat(pin(other, node).predecessors()).containsExactly(old.fingerprint());
                 }
@@ -113,7 +113,7 @@ class RotationUnderLoadTests {
             assertThat(requests.answered()).isEqualTo(requests.sent()).isGreaterThan(SOME * (NODES + 1L));
             cluster.await(
                     () -> cluster.nodes().stream().allMatch(node -> count(node, PeerKeySucceeded.class) == NODES - 1),
-                    PATIENCE);
+                    TIMEOUT);
             assertThat(cluster.events().stream()
                             .filter(event -> event.event() instanceof PeerDown)
                             .count())
@@ -130,7 +130,7 @@ class RotationUnderLoadTests {
             TestNode rotated = cluster.node(0);
             TestNode strict = cluster.node(NODES - 1);
             PublicKey old = key(rotated);
-            cluster.await(() -> strict.p2p().trustStore().find(rotated.name()).isPresent(), PATIENCE);
+            cluster.await(() -> strict.p2p().trustStore().find(rotated.name()).isPresent(), TIMEOUT);
 
             rotated.p2p().keyRotation().rotateIdentity();
             rotated.p2p().keyRotation().rotateCertificate();
@@ -143,13 +143,13 @@ class RotationUnderLoadTests {
             cluster.await(
                     () -> strict.p2p().connections().stream()
                             .anyMatch(connection -> connection.peer().equals(rotated.name())),
-                    PATIENCE);
+                    TIMEOUT);
             assertThat(pin(strict, rotated).source()).isEqualTo(Pin.Source.OPERATOR);
         }
     }
 
     private static AuthenticationFailed refusal(QuicCluster cluster, TestNode at, NodeId of) {
-        cluster.await(() -> at.events().stream().anyMatch(event -> isRefusal(event, of)), PATIENCE);
+        cluster.await(() -> at.events().stream().anyMatch(event -> isRefusal(event, of)), TIMEOUT);
         return at.events().stream()
                 .filter(event -> isRefusal(event, of))
                 .map(AuthenticationFailed.class::cast)

@@ -177,8 +177,8 @@ public final class SeatWorkload implements SimProtocols.Listener {
 
     /** The greatest share of a node, divided by an even one. */
     public double unevenness(int seats) {
-        int most = shares().values().stream().max(Comparator.naturalOrder()).orElseThrow();
-        return (double) most * shares().size() / seats;
+        int max = shares().values().stream().max(Comparator.naturalOrder()).orElseThrow();
+        return (double) max * shares().size() / seats;
     }
 
     public static IntStream nodes(int count) {

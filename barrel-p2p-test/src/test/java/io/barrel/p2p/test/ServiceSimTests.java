@@ -42,7 +42,7 @@ class ServiceSimTests {
     /** For how long nodes remember a member that is gone; a day unless configured. */
     private static final Duration RETENTION = Duration.ofHours(1);
 
-    private final Recorder told = new Recorder();
+    private final Recorder recorder = new Recorder();
     private final SimCluster cluster = SimCluster.of(NODES)
             .seed(17)
             .fullStack(settings())
@@ -85,7 +85,7 @@ class ServiceSimTests {
     }
 
     ServiceSimTests() {
-        cluster.protocols().listen(told);
+        cluster.protocols().listen(recorder);
     }
 
     private void offer(int node, String service) {
@@ -128,7 +128,7 @@ class ServiceSimTests {
         // A node whose neighbours only announced the broadcast fetches it after half a second.
         seconds(2);
         offeredEverywhereBy(name(7));
-        assertThat(told.counts)
+        assertThat(recorder.counts)
                 .containsExactlyInAnyOrderEntriesOf(
                         Map.of("ServiceRegistered", 2 * NODES, "ServiceUnregistered", NODES));
     }
@@ -144,12 +144,12 @@ class ServiceSimTests {
                                 cluster.protocols().services(node).view().lookup(PRICES))
                         .singleElement()
                         .satisfies(instance -> assertThat(instance.metadata()).containsEntry("zone", "other")));
-        assertThat(told.counts)
+        assertThat(recorder.counts)
                 .containsExactlyInAnyOrderEntriesOf(Map.of("ServiceRegistered", NODES, "ServiceUpdated", NODES));
     }
 
     @Test
-    void servicesOfTheDeadAreGoneWhenTheRosterSaysSoAndNotBefore() {
+    void servicesAreRemovedWhenTheRosterMarksTheNodeDeadAndNotBefore() {
         for (int i = 0; i < 50; i++) {
             offer(9, PRICES + i);
         }
@@ -157,7 +157,7 @@ class ServiceSimTests {
         seconds(1);
         cluster.crash(node(9));
         cluster.settle(Duration.ofMillis(1_500));
-        assertThat(told.counts).doesNotContainKey("ServiceDown");
+        assertThat(recorder.counts).doesNotContainKey("ServiceDown");
         offeredEverywhereBy(name(9));
         cluster.settle(Duration.ofMinutes(1));
         offeredEverywhereBy();
@@ -165,7 +165,7 @@ class ServiceSimTests {
                 .allSatisfy(node -> assertThat(
                                 cluster.protocols().services(node).view().size())
                         .isZero());
-        assertThat(told.counts).containsEntry("ServiceDown", 51 * (NODES - 1));
+        assertThat(recorder.counts).containsEntry("ServiceDown", 51 * (NODES - 1));
     }
 
     @Test
@@ -175,7 +175,7 @@ class ServiceSimTests {
         cluster.settle(Duration.ofMinutes(30));
         assertThat(cluster.downs(DownReason.DROPPED)).isPositive();
         offeredEverywhereBy(name(4));
-        assertThat(told.counts).containsOnlyKeys("ServiceRegistered");
+        assertThat(recorder.counts).containsOnlyKeys("ServiceRegistered");
     }
 
     @Test
@@ -258,7 +258,7 @@ class ServiceSimTests {
         deliver(4, liar, entry);
         ReplicaEntry junk = new ReplicaEntry(ByteString.copyFromUtf8("junk"), entry.version(), ByteString.EMPTY);
         deliver(4, liar, junk);
-        assertThat(told.refused).extracting(NodeOutput.Refused::refusal).contains(Refusal.FORGED, Refusal.MALFORMED);
+        assertThat(recorder.refused).extracting(NodeOutput.Refused::refusal).contains(Refusal.FORGED, Refusal.MALFORMED);
         seconds(1);
         offeredEverywhereBy();
     }

@@ -28,9 +28,9 @@ final class SimDisk {
     private final SimNode node;
     private final MemoryStore store = new MemoryStore();
     private final SplittableRandom random;
-    private List<NodeOutput.Keep> waiting = new ArrayList<>();
+    private List<NodeOutput.Persist> waiting = new ArrayList<>();
     private List<Runnable> callers = new ArrayList<>();
-    private Consumer<NodeOutput.Keep> observer = change -> {};
+    private Consumer<NodeOutput.Persist> observer = change -> {};
     private final List<ReplicaEntry> setAside = new ArrayList<>();
     private double failures;
 
@@ -46,7 +46,7 @@ final class SimDisk {
     }
 
     /** Replaces the observer, which receives each change when it has been written. */
-    void observe(Consumer<NodeOutput.Keep> newObserver) {
+    void observe(Consumer<NodeOutput.Persist> newObserver) {
         observer = newObserver;
     }
 
@@ -77,11 +77,11 @@ final class SimDisk {
     }
 
     /** Applies the disk requests of a durable state. */
-    void apply(NodeOutput.OfSync of) {
+    void apply(NodeOutput.SyncEvent of) {
         if (of.output() instanceof SyncOutput.SetAside aside) {
             setAside.addAll(aside.entries());
         } else if (of.output() instanceof SyncOutput.AwaitDisk request) {
-            NodeInput answer = new NodeInput.OfSync(of.part(), new SyncInput.DiskFlushed(request, true));
+            NodeInput answer = new NodeInput.OfSync(of.stateName(), new SyncInput.DiskFlushed(request, true));
             int incarnation = node.incarnation();
             stored(() -> network.after(
                     0,
@@ -104,7 +104,7 @@ final class SimDisk {
         }
     }
 
-    void enqueue(NodeOutput.Keep change) {
+    void enqueue(NodeOutput.Persist change) {
         waiting.add(change);
         if (waiting.size() == 1) {
             writeAfter(LINGER_MILLIS + random.nextInt(MAX_WRITE_MILLIS));

@@ -107,18 +107,18 @@ final class SimOutputs {
         } else if (output instanceof MembershipOutput.Emit emit) {
             count(emit.event());
         } else if (output instanceof RosterOutput.Probe probe) {
-            links.probe(node, probe.peer().node(), probe.lasting());
-        } else if (output instanceof NodeOutput.Parted) {
+            links.probe(node, probe.peer().node(), probe.keepLink());
+        } else if (output instanceof NodeOutput.LeaveCompleted) {
             network.onLeaveAcknowledged(node);
         } else if (output instanceof MembershipOutput.SeekContact) {
             links.seek(node, network.contactsOf(node), 0);
-        } else if (output instanceof MembershipOutput.SeekStranger) {
+        } else if (output instanceof MembershipOutput.SeekUnknownContact) {
             links.seekUnknownContact(node, network.contactsOf(node));
         } else if (output instanceof SyncOutput.TryContacts) {
             links.tryContacts(node, network.contactsOf(node));
         } else if (output instanceof NodeOutput.FindContact find) {
             links.findContact(node, network.contactsOf(node), find.except());
-        } else if (output instanceof NodeOutput.OfSync of) {
+        } else if (output instanceof NodeOutput.SyncEvent of) {
             disk(node).apply(of);
             listener.accept(node, output);
         } else if (output instanceof NodeOutput.HandedOver) {
@@ -126,10 +126,10 @@ final class SimOutputs {
             listener.accept(node, output);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             node.adopt(adopt.incarnation());
-        } else if (output instanceof NodeOutput.SetBack setBack) {
+        } else if (output instanceof NodeOutput.ClockSetBack setBack) {
             node.adopt(setBack.incarnation());
             links.renew(node);
-        } else if (output instanceof NodeOutput.Keep keep) {
+        } else if (output instanceof NodeOutput.Persist keep) {
             disk(node).enqueue(keep);
         } else if (output instanceof NodeOutput.Revoked revoked) {
             links.closeRevoked(node, revoked.node());

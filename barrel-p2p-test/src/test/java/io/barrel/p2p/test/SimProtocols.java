@@ -15,7 +15,7 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.LwwMap;
 import io.barrel.p2p.internal.protocol.replica.LwwMapState;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.protocol.rpc.OutboundCall;
@@ -69,13 +69,13 @@ public final class SimProtocols {
         default void answered(int node, StateCommand command, CommandResult answer) {}
 
         /** A durable state has issued a disk request, or has something to report. */
-        default void sync(int node, NodeOutput.OfSync output) {}
+        default void sync(int node, NodeOutput.SyncEvent output) {}
 
         /** The hand-over of a node that stops has ended. */
         default void handedOver(int node, NodeOutput.HandedOver result) {}
 
         /** A node noticed something about clocks. */
-        default void clocks(int node, ClockSkewReport news) {}
+        default void clocks(int node, ClockSkewReport report) {}
     }
 
     /** Messages of one kind, since the last {@link #measure}. */
@@ -107,16 +107,16 @@ public final class SimProtocols {
                 listener.event(node.index(), emit.event());
             } else if (output instanceof NodeOutput.Refused refused) {
                 listener.refused(node.index(), refused);
-            } else if (output instanceof PartOutput.Notify notify) {
+            } else if (output instanceof StateOutput.Notify notify) {
                 listener.notified(node.index(), notify.notice());
-            } else if (output instanceof NodeOutput.OfSync of) {
+            } else if (output instanceof NodeOutput.SyncEvent of) {
                 listener.sync(node.index(), of);
             } else if (output instanceof NodeOutput.HandedOver result) {
                 listener.handedOver(node.index(), result);
-            } else if (output instanceof NodeOutput.OfClocks of) {
-                listener.clocks(node.index(), of.news());
-            } else if (output instanceof PartOutput.Answered answered) {
-                listener.answered(node.index(), answered.command(), answered.answer());
+            } else if (output instanceof NodeOutput.ClockSkewReported of) {
+                listener.clocks(node.index(), of.report());
+            } else if (output instanceof StateOutput.CommandCompleted answered) {
+                listener.answered(node.index(), answered.command(), answered.result());
             } else if (output instanceof NodeOutput.Violated || output instanceof NodeOutput.Dropped) {
                 // No listener needs the other outputs.
             } else {

@@ -264,24 +264,24 @@ public final class Claims implements Capability {
     @Override
     public void onNotice(StateNotice notice) {
         if (notice instanceof SeatNotice of) {
-            Joined here = joined.get(of.group());
-            if (here != null) {
-                dispatch(here.listener(), of);
+            Joined joinedGroup = joined.get(of.group());
+            if (joinedGroup != null) {
+                dispatch(joinedGroup.listener(), of);
             }
         } else if (notice instanceof HeldElsewhere elsewhere) {
-            Joined here = joined.get(elsewhere.group());
-            if (here != null) {
-                here.listener().onHeldElsewhere(elsewhere.held());
+            Joined joinedGroup = joined.get(elsewhere.group());
+            if (joinedGroup != null) {
+                joinedGroup.listener().onHeldElsewhere(elsewhere.held());
             }
         } else if (notice instanceof MoveCancelled cancelled) {
-            Joined here = joined.get(cancelled.group());
-            if (here != null) {
-                here.listener().onMoveCancelled(cancelled.seat(), cancelled.fence());
+            Joined joinedGroup = joined.get(cancelled.group());
+            if (joinedGroup != null) {
+                joinedGroup.listener().onMoveCancelled(cancelled.seat(), cancelled.fence());
             }
         } else if (notice instanceof FitnessCheckRequested request) {
-            Joined here = joined.get(request.group());
-            if (here != null) {
-                checkFitness(request.group(), here);
+            Joined joinedGroup = joined.get(request.group());
+            if (joinedGroup != null) {
+                checkFitness(request.group(), joinedGroup);
             }
         }
     }

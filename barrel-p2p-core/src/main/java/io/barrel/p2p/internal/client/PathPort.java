@@ -14,9 +14,9 @@ public interface PathPort {
     /**
      * The paths to linked nodes, the shortest round trip first.
      *
-     * @param wanted which nodes are asked for; must not block
+     * @param filter which nodes are asked for; must not block
      */
-    CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> wanted);
+    CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> filter);
 
     /** Moves the link to a node to another port; see {@link Paths#migrate}. */
     CompletableFuture<PeerPath> migrate(NodeId peer, Duration timeout);

@@ -51,8 +51,8 @@ public final class PathsClient implements Paths {
                         "Cannot move the link to " + peer + ": this node does not run")));
     }
 
-    private CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> wanted) {
+    private CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> filter) {
         PathPort node = running.get().orElse(null);
-        return node == null ? CompletableFuture.completedFuture(List.of()) : node.paths(wanted);
+        return node == null ? CompletableFuture.completedFuture(List.of()) : node.paths(filter);
     }
 }

@@ -129,7 +129,7 @@ final class LeaveProtocol {
     /** Leaving was requested again. */
     void onLeaveRepeated() {
         if (!active || released) {
-            effects.emit(new NodeOutput.Parted());
+            effects.emit(new NodeOutput.LeaveCompleted());
         }
     }
 
@@ -239,7 +239,7 @@ final class LeaveProtocol {
     private void release() {
         if (!released) {
             released = true;
-            effects.emit(new NodeOutput.Parted());
+            effects.emit(new NodeOutput.LeaveCompleted());
         }
     }
 

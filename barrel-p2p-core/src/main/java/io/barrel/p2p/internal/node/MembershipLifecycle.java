@@ -71,15 +71,15 @@ final class MembershipLifecycle {
     /** The order of leaving. Updates must be broadcast while the node is in the overlay: former neighbours do not relay them. */
     private List<Runnable> leaveSteps() {
         return List.of(
-                this::stopParts,
+                this::stopStates,
                 this::awaitLastBroadcasts,
                 this::announceLeave,
                 this::leaveOverlay,
-                this::beginFarewell);
+                this::beginLeaveProtocol);
     }
 
     /** Remembers the members for the hand-over, and has the replicated states write their last entries. */
-    private void stopParts() {
+    private void stopStates() {
         joined = false;
         handOver.collectCandidates(overlay.neighbours(), roster.roster().view());
         states.sync(new SyncInput.Left(), context.now);
@@ -101,7 +101,7 @@ final class MembershipLifecycle {
     }
 
     /** The other machines have learned by now that the neighbours are gone. */
-    private void beginFarewell() {
+    private void beginLeaveProtocol() {
         leaveProtocol.begin(formerNeighbours, context.now);
     }
 }

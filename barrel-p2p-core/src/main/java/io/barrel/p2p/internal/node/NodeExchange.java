@@ -44,7 +44,7 @@ final class NodeExchange {
     private final Exchange exchange;
     private final RelayManager relays;
     private final RelayedCastLimiter casts;
-    private boolean begun;
+    private boolean started;
 
     /**
      * An exchange without messages.
@@ -100,9 +100,9 @@ final class NodeExchange {
 
     /** The application sends a message, or one of its handlers has finished. */
     void handle(ExchangeInput input) {
-        if (!begun) {
+        if (!started) {
             // This node can send messages to itself.
-            begun = true;
+            started = true;
             exchange.handle(new ExchangeInput.Linked(self, time.incarnation()), context.now);
         }
         boolean refused = input instanceof ExchangeInput.Submit submit && !admit(submit.call());
@@ -120,7 +120,7 @@ final class NodeExchange {
         if (call.wantsReply() || call.messageCount() > 1 || !relays.isRelayed(call.to()) || casts.tryAcquire(call)) {
             return true;
         }
-        context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.CAST));
+        context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.Kind.CAST));
         context.effects.emit(new ExchangeOutput.CallFailed(
                 call,
                 MessagingFailure.OVERLOADED,
@@ -202,9 +202,9 @@ final class NodeExchange {
                     MessagingFailure.UNREACHABLE,
                     "the node cannot be reached: " + unreachable.detail());
         } else if (output instanceof RelayOutput.RequestDropped) {
-            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.ROUTE_REQUEST));
+            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.Kind.ROUTE_REQUEST));
         } else if (output instanceof RelayOutput.PacketDropped) {
-            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.What.PACKET));
+            context.effects.emit(new NodeOutput.Dropped(NodeOutput.Dropped.Kind.PACKET));
         } else {
             context.effects.emit(output);
         }

@@ -6,7 +6,7 @@ import io.barrel.p2p.internal.protocol.ProtocolMessage;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
@@ -86,7 +86,7 @@ public sealed interface NodeInput extends ProtocolInput {
     }
 
     /**
-     * Commands for the replicated states of this node. Each leads to one {@link PartOutput.Answered}, before the call
+     * Commands for the replicated states of this node. Each leads to one {@link StateOutput.CommandCompleted}, before the call
      * returns. What a state writes for several is broadcast together.
      */
     record Execute(List<StateCommand> commands) implements NodeInput {

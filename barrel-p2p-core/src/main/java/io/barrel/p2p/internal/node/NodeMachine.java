@@ -22,7 +22,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipTimer;
 import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.relay.RelayMessage;
 import io.barrel.p2p.internal.protocol.relay.RelayTimer;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
@@ -284,8 +284,8 @@ public final class NodeMachine {
         if (message instanceof MessageFrame of) {
             exchange.handle(new ExchangeInput.Received(from.node(), of));
         } else if (message instanceof MembershipMessage of) {
-            if (of instanceof MembershipMessage.Disconnect answer) {
-                leaveProtocol.onResponse(from.node(), answer, context.now);
+            if (of instanceof MembershipMessage.Disconnect response) {
+                leaveProtocol.onResponse(from.node(), response, context.now);
             }
             overlay.handle(new MembershipInput.Received(from, of));
         } else if (message instanceof GossipFrame of) {
@@ -328,8 +328,8 @@ public final class NodeMachine {
         }
     }
 
-    private void onHandedOver(String part, SyncOutput.HandedOver answer) {
-        handOver.onStateHandedOver(part, answer, context.now);
+    private void onHandedOver(String stateName, SyncOutput.HandedOver response) {
+        handOver.onStateHandedOver(stateName, response, context.now);
     }
 
     /** A node was revoked. If it is this one, it keeps running, whatever other nodes do. */
@@ -354,8 +354,8 @@ public final class NodeMachine {
     private void apply(RosterOutput output) {
         if (output instanceof RosterOutput.Emit emit) {
             onMemberEvent(emit.event());
-        } else if (output instanceof RosterOutput.Met met) {
-            overlay.enqueue(new MembershipInput.MemberReached(met.peer()));
+        } else if (output instanceof RosterOutput.MemberReached reached) {
+            overlay.enqueue(new MembershipInput.MemberReached(reached.peer()));
         } else if (output instanceof RosterOutput.Remember remember) {
             overlay.enqueue(new MembershipInput.TrackLost(remember.peer()));
         } else if (output instanceof RosterOutput.Forget forget) {
@@ -371,13 +371,13 @@ public final class NodeMachine {
         }
     }
 
-    private void apply(PartOutput output) {
-        if (output instanceof PartOutput.Emit emit) {
+    private void apply(StateOutput output) {
+        if (output instanceof StateOutput.Emit emit) {
             if (emit.event() instanceof NodeRevoked revoked) {
                 onRevoked(revoked.node());
             }
             effects.emit(new NodeOutput.Emit(emit.event()));
-        } else if (output instanceof PartOutput.KnownLater known) {
+        } else if (output instanceof StateOutput.LaterIncarnationSeen known) {
             roster.enqueue(new RosterInput.HigherIncarnationSeen(known.incarnation()));
         } else {
             throw new UnhandledCaseException(output);

@@ -19,10 +19,10 @@ public sealed interface NodeOutput extends ProtocolOutput {
     record Violated(NodeId peer, String detail) implements NodeOutput {}
 
     /** Something was dropped because too much of it is in flight: must be counted. */
-    record Dropped(What what) implements NodeOutput {
+    record Dropped(Kind kind) implements NodeOutput {
 
         /** What was dropped. */
-        public enum What {
+        public enum Kind {
             /** The request of another node for a route. */
             ROUTE_REQUEST,
             /** A packet relayed by this node. */
@@ -36,7 +36,7 @@ public sealed interface NodeOutput extends ProtocolOutput {
      * This node has left, and enough members know it or it has waited long enough: its process may end. Repeated if it
      * is requested to leave again.
      */
-    record Parted() implements NodeOutput {}
+    record LeaveCompleted() implements NodeOutput {}
 
     /**
      * Write an entry of a replicated state to disk, or delete it there.
@@ -45,17 +45,17 @@ public sealed interface NodeOutput extends ProtocolOutput {
      * @param isNew whether the disk has no entry with that key
      * @param deferrable whether it is only cleanup, so that later changes may be written first, and it may be lost
      */
-    record Keep(String part, ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
+    record Persist(String stateName, ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
             implements NodeOutput {
 
         /** A change that is written in its order. */
-        public Keep(String part, ByteString key, @Nullable ReplicaEntry entry, boolean isNew) {
-            this(part, key, entry, isNew, false);
+        public Persist(String stateName, ByteString key, @Nullable ReplicaEntry entry, boolean isNew) {
+            this(stateName, key, entry, isNew, false);
         }
 
         /** A change of an entry that may be on disk. */
-        public Keep(String part, ByteString key, @Nullable ReplicaEntry entry) {
-            this(part, key, entry, false);
+        public Persist(String stateName, ByteString key, @Nullable ReplicaEntry entry) {
+            this(stateName, key, entry, false);
         }
     }
 
@@ -63,14 +63,14 @@ public sealed interface NodeOutput extends ProtocolOutput {
     record FindContact(List<Peer> except) implements NodeOutput {}
 
     /** A durable state requests a disk operation, or has something to report. */
-    record OfSync(String part, SyncOutput output) implements NodeOutput {}
+    record SyncEvent(String stateName, SyncOutput output) implements NodeOutput {}
 
     /**
      * The hand-over has ended.
      *
-     * @param taker the member that has the entries; null unless the outcome is {@code TAKEN}
+     * @param recipient the member that has the entries; null unless the outcome is {@code TAKEN}
      */
-    record HandedOver(Outcome outcome, @Nullable NodeId taker) implements NodeOutput {
+    record HandedOver(Outcome outcome, @Nullable NodeId recipient) implements NodeOutput {
 
         /** How a hand-over ended. */
         public enum Outcome {
@@ -100,10 +100,10 @@ public sealed interface NodeOutput extends ProtocolOutput {
      *     over new links
      * @param aheadMillis by how much the clock was ahead
      */
-    record SetBack(long incarnation, long aheadMillis) implements NodeOutput {}
+    record ClockSetBack(long incarnation, long aheadMillis) implements NodeOutput {}
 
     /** Clocks differ, or agree again: must be logged. */
-    record OfClocks(ClockSkewReport news) implements NodeOutput {}
+    record ClockSkewReported(ClockSkewReport report) implements NodeOutput {}
 
     /**
      * A node is revoked from now on, and the revocation registry contains it: write that to disk, and end every
@@ -117,8 +117,8 @@ public sealed interface NodeOutput extends ProtocolOutput {
      * Something that another node sent was refused and has no effect.
      *
      * @param from the node that sent it, as far as is known
-     * @param what it was, for the log
+     * @param kind it was, for the log
      * @param refusal why
      */
-    record Refused(NodeId from, String what, ReplicaPolicy.Refusal refusal) implements NodeOutput {}
+    record Refused(NodeId from, String kind, ReplicaPolicy.Refusal refusal) implements NodeOutput {}
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param keepAliveMillis how often a keep-alive is sent over a watched link that is silent
  * @param idleMillis silence after which a watched link is lost
  * @param maxClockDifferenceMillis by how much the clocks of two nodes may differ before something is refused
- * @param parts options of replicated states, at most one of each type
+ * @param stateConfigs options of replicated states, at most one of each type
  * @param version of its software, which it publishes; null if it does not
  */
 public record NodeSettings(
@@ -48,12 +48,12 @@ public record NodeSettings(
         long keepAliveMillis,
         long idleMillis,
         long maxClockDifferenceMillis,
-        List<PartConfig> parts,
+        List<PartConfig> stateConfigs,
         @Nullable String version) {
 
     /** The options of that type, or the defaults if there are none. */
     public <C extends PartConfig> C options(Class<C> type, C defaults) {
-        return parts.stream()
+        return stateConfigs.stream()
                 .filter(type::isInstance)
                 .map(type::cast)
                 .findFirst()

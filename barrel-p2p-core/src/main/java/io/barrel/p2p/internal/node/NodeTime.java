@@ -88,7 +88,7 @@ final class NodeTime {
         long ahead = clock.check(now);
         ClockSkewReport report = clock.nextReport();
         if (report.subject() != ClockSkewReport.Subject.NONE) {
-            outputs.accept(new NodeOutput.OfClocks(report));
+            outputs.accept(new NodeOutput.ClockSkewReported(report));
         }
         if (ahead == 0) {
             return clock.hasStepped() ? Change.STEPPED : Change.NONE;
@@ -98,7 +98,7 @@ final class NodeTime {
         if (hybridClock.isAhead(incarnation)) {
             incarnation = hybridClock.now();
         }
-        outputs.accept(new NodeOutput.SetBack(incarnation, ahead));
+        outputs.accept(new NodeOutput.ClockSetBack(incarnation, ahead));
         return Change.SET_BACK;
     }
 

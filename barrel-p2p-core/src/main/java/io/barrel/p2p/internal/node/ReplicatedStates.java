@@ -9,7 +9,7 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
@@ -58,7 +58,7 @@ final class ReplicatedStates {
     private final MachineContext context;
     private final Map<String, ReplicatedState> states = new LinkedHashMap<>();
     private final BiConsumer<String, ByteBuffer> publish;
-    private final Consumer<PartOutput> others;
+    private final Consumer<StateOutput> others;
     private final NodeId self;
     private final NodeLinks links;
     private final List<DurableState> durable = new ArrayList<>();
@@ -84,7 +84,7 @@ final class ReplicatedStates {
             NodeTime time,
             RosterReplica roster,
             BiConsumer<String, ByteBuffer> publish,
-            Consumer<PartOutput> others,
+            Consumer<StateOutput> others,
             BooleanSupplier hasNeighbours,
             BiConsumer<String, SyncOutput.HandedOver> handedOver) {
         this.context = context;
@@ -186,7 +186,7 @@ final class ReplicatedStates {
     }
 
     /** The effects of a replicated state: its messages and timers carry its name. */
-    private Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> outputsOf(String name) {
+    private Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> outputsOf(String name) {
         return context.effects.nested(
                 (to, sent) -> new ReplicaFrame(name, sent.message(), 0, sent.state()),
                 timer -> new NodeTimer.OfState(name, timer),
@@ -195,10 +195,10 @@ final class ReplicatedStates {
 
     /** The state of a node in the roster; null if it has none or is revoked. */
     private static @Nullable MemberLiveness liveness(RosterReplica roster, NodePorts ports, NodeId node) {
-        MemberLiveness standing = roster.liveness(node);
-        return standing == null || !ports.revocations().isNodeRevoked(node)
-                ? standing
-                : new MemberLiveness(standing.incarnation(), false, standing.suspected());
+        MemberLiveness liveness = roster.liveness(node);
+        return liveness == null || !ports.revocations().isNodeRevoked(node)
+                ? liveness
+                : new MemberLiveness(liveness.incarnation(), false, liveness.suspected());
     }
 
     /** The state with that name and type; not to be changed. */
@@ -283,7 +283,7 @@ final class ReplicatedStates {
 
     private void complete(StateCommand command, CommandResult result) {
         executing = null;
-        context.effects.emit(new PartOutput.Answered(command, result));
+        context.effects.emit(new StateOutput.CommandCompleted(command, result));
     }
 
     /** A message of a neighbour arrived. Ignored if this node does not have that state. */
@@ -329,7 +329,7 @@ final class ReplicatedStates {
                 && !hasPeers.getAsBoolean();
     }
 
-    private void apply(String name, PartOutput output) {
+    private void apply(String name, StateOutput output) {
         if (output instanceof ReplicaOutput.Broadcast broadcast && written != null) {
             broadcast.entries().forEach(written.computeIfAbsent(name, this::coalescer)::add);
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
@@ -337,26 +337,26 @@ final class ReplicatedStates {
                 publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
             }
         } else if (output instanceof ReplicaOutput.Keep keep) {
-            context.effects.emit(new NodeOutput.Keep(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+            context.effects.emit(new NodeOutput.Persist(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
         } else if (output instanceof SyncOutput.TryContacts) {
             context.effects.emit(output);
         } else if (output instanceof SyncOutput.HandedOver result) {
             context.steps.add(() -> handedOver.accept(name, result));
         } else if (output instanceof SyncOutput of) {
-            context.effects.emit(new NodeOutput.OfSync(name, of));
-        } else if (output instanceof PartOutput.Wake wake) {
+            context.effects.emit(new NodeOutput.SyncEvent(name, of));
+        } else if (output instanceof StateOutput.ScheduleWakeUp wake) {
             context.effects.schedule(new NodeTimer.WakeState(name), wake.delayMillis());
-        } else if (output instanceof PartOutput.Notify notify) {
+        } else if (output instanceof StateOutput.Notify notify) {
             StateInput notified = new StateInput.Notified(notify.notice());
             states.keySet().stream()
                     .filter(other -> !other.equals(name))
                     .forEach(other -> enqueue(other, notified, context.now));
             context.effects.emit(notify);
-        } else if (output instanceof PartOutput.Order order) {
+        } else if (output instanceof StateOutput.SubmitCommand order) {
             enqueue(order.command(), context.now);
-        } else if (output instanceof PartOutput.Answered answered) {
-            complete(answered.command(), answered.answer());
-        } else if (output instanceof PartOutput.Refused refused) {
+        } else if (output instanceof StateOutput.CommandCompleted completed) {
+            complete(completed.command(), completed.result());
+        } else if (output instanceof StateOutput.Refused refused) {
             context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));
         } else {
             others.accept(output);

@@ -83,10 +83,10 @@ public final class NodeLifecycle {
             watching.close();
         }
         try {
-            ShutdownSteps ending = new ShutdownSteps();
-            ending.step(this::awaitLeaving);
-            ending.step(() -> running.stop(handOverTimeout));
-            ending.throwIfFailed();
+            ShutdownSteps shutdown = new ShutdownSteps();
+            shutdown.step(this::awaitLeaving);
+            shutdown.step(() -> running.stop(handOverTimeout));
+            shutdown.throwIfFailed();
         } finally {
             notRunning.onStopped();
             capabilities.onClosed();

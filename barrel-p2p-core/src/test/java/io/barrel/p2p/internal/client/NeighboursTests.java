@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** What a member reports of its neighbours, and how malformed replies are handled. */
 class NeighboursTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final NodeId NODE = NodeId.of("orders@b");
 
@@ -35,13 +35,13 @@ class NeighboursTests extends LocalNodesTest {
         LocalNode first = start("first");
         LocalNode second = start("second", to(first));
         LocalNode third = start("third", to(first));
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> nodes.stream().allMatch(node -> node.activePeers().size() == 2));
 
-        await().atMost(PATIENCE).untilAsserted(() -> {
-            List<Neighbour> told = get(first.p2p.neighbours(second.name, TIMEOUT));
-            assertThat(told).extracting(Neighbour::node).containsExactlyInAnyOrder(first.name, third.name);
-            assertThat(told).allSatisfy(neighbour -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
+            List<Neighbour> reported = get(first.p2p.neighbours(second.name, TIMEOUT));
+            assertThat(reported).extracting(Neighbour::node).containsExactlyInAnyOrder(first.name, third.name);
+            assertThat(reported).allSatisfy(neighbour -> {
                 assertThat(neighbour.rtt()).isBetween(Duration.ofNanos(1_000), Duration.ofSeconds(5));
                 assertThat(neighbour.eager())
                         .isEqualTo(second.p2p.gossip().status().eager().contains(neighbour.node()));
@@ -76,21 +76,21 @@ class NeighboursTests extends LocalNodesTest {
     @Test
     void largestViewIsReportedInFull() {
         NodeId longest = NodeId.of("a@" + "b".repeat(NodeId.MAX_LENGTH - 2));
-        List<Neighbour> most = Collections.nCopies(
+        List<Neighbour> largest = Collections.nCopies(
                 NeighboursCodec.MAX_NEIGHBOURS, new Neighbour(longest, NeighboursCodec.MAX_RTT, true));
 
-        assertThat(NeighboursCodec.decode(NeighboursCodec.encode(most))).isEqualTo(most);
+        assertThat(NeighboursCodec.decode(NeighboursCodec.encode(largest))).isEqualTo(largest);
     }
 
     @Test
     void roundTripIsReportedInMicrosecondsAndNotAsZero() {
-        List<Neighbour> told = NeighboursCodec.decode(NeighboursCodec.encode(List.of(
+        List<Neighbour> reported = NeighboursCodec.decode(NeighboursCodec.encode(List.of(
                 new Neighbour(NODE, null, false),
                 new Neighbour(NODE, Duration.ofNanos(1), false),
                 new Neighbour(NODE, Duration.ofNanos(1_234_567), true),
                 new Neighbour(NODE, Duration.ofDays(1), true))));
 
-        assertThat(told)
+        assertThat(reported)
                 .containsExactly(
                         new Neighbour(NODE, null, false),
                         new Neighbour(NODE, Duration.ofNanos(1_000), false),

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MapCommand;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -25,42 +25,42 @@ class CommandTests {
     private final NodeMachine machine =
             TestNodes.node(1, () -> 1_700_000_000_000L, new SplittableRandom(1), outputs::add);
 
-    private CommandResult answer(StateCommand command) {
+    private CommandResult execute(StateCommand command) {
         outputs.clear();
         machine.handle(new NodeInput.Execute(command), 1);
         return outputs.stream()
-                .filter(PartOutput.Answered.class::isInstance)
-                .map(PartOutput.Answered.class::cast)
-                .filter(answered -> answered.command() == command)
+                .filter(StateOutput.CommandCompleted.class::isInstance)
+                .map(StateOutput.CommandCompleted.class::cast)
+                .filter(completed -> completed.command() == command)
                 .reduce((one, another) -> {
                     throw new AssertionError("answered twice");
                 })
                 .orElseThrow()
-                .answer();
+                .result();
     }
 
     @Test
     void appliedCommandIsDone() {
-        assertThat(answer(new ServiceCommand.Offer("prices", Map.of()))).isEqualTo(CommandResult.DONE);
-        assertThat(answer(new ServiceCommand.Withdraw("prices"))).isEqualTo(CommandResult.DONE);
-        assertThat(answer(new ServiceCommand.Withdraw("prices"))).isEqualTo(CommandResult.DONE);
-        assertThat(answer(new MapCommand(TestNodes.MAP, KEY, KEY))).isEqualTo(CommandResult.DONE);
-        assertThat(answer(new MapCommand(TestNodes.MAP, KEY, null))).isEqualTo(CommandResult.DONE);
+        assertThat(execute(new ServiceCommand.Offer("prices", Map.of()))).isEqualTo(CommandResult.DONE);
+        assertThat(execute(new ServiceCommand.Withdraw("prices"))).isEqualTo(CommandResult.DONE);
+        assertThat(execute(new ServiceCommand.Withdraw("prices"))).isEqualTo(CommandResult.DONE);
+        assertThat(execute(new MapCommand(TestNodes.MAP, KEY, KEY))).isEqualTo(CommandResult.DONE);
+        assertThat(execute(new MapCommand(TestNodes.MAP, KEY, null))).isEqualTo(CommandResult.DONE);
     }
 
     @Test
-    void whatExceedsABoundIsRefusedAndSaysWhy() {
+    void commandThatExceedsABoundIsRefusedWithAReason() {
         ByteString large = ByteString.copyFrom(new byte[ReplicaEntry.MAX_VALUE + 1]);
 
-        CommandResult answer = answer(new MapCommand(TestNodes.MAP, KEY, large));
+        CommandResult result = execute(new MapCommand(TestNodes.MAP, KEY, large));
 
-        assertThat(answer.outcome()).isEqualTo(CommandResult.Outcome.REFUSED);
-        assertThat(answer.detail()).contains("at most " + ReplicaEntry.MAX_VALUE + " bytes");
+        assertThat(result.outcome()).isEqualTo(CommandResult.Outcome.REFUSED);
+        assertThat(result.detail()).contains("at most " + ReplicaEntry.MAX_VALUE + " bytes");
     }
 
     @Test
     void commandForAnUnknownStateIsRefused() {
-        assertThat(answer(new MapCommand("unknown", KEY, KEY)).outcome()).isEqualTo(CommandResult.Outcome.REFUSED);
+        assertThat(execute(new MapCommand("unknown", KEY, KEY)).outcome()).isEqualTo(CommandResult.Outcome.REFUSED);
     }
 
     @Test
@@ -73,13 +73,13 @@ class CommandTests {
         machine.handle(new NodeInput.Execute(several), 1);
 
         assertThat(outputs)
-                .filteredOn(PartOutput.Answered.class::isInstance)
-                .extracting(output -> ((PartOutput.Answered) output).command())
+                .filteredOn(StateOutput.CommandCompleted.class::isInstance)
+                .extracting(output -> ((StateOutput.CommandCompleted) output).command())
                 .isEqualTo(several);
         assertThat(machine.gossip().status().cachedMessages())
                 .as("one of the services and one of the map")
                 .isEqualTo(2);
-        assertThat(answer(new ServiceCommand.Offer("prices", Map.of()))).isEqualTo(CommandResult.DONE);
+        assertThat(execute(new ServiceCommand.Offer("prices", Map.of()))).isEqualTo(CommandResult.DONE);
         assertThat(machine.gossip().status().cachedMessages()).isEqualTo(3);
     }
 }

@@ -76,7 +76,7 @@ class LeaveProtocolTests {
     }
 
     /** The peer answers the question whether it stays. */
-    private void answer(String from, Reason reason) {
+    private void respond(String from, Reason reason) {
         receive(from, new MembershipMessage.Disconnect(probes(from).get(0), reason));
     }
 
@@ -87,7 +87,7 @@ class LeaveProtocolTests {
                 .toList();
     }
 
-    private long news(String to) {
+    private long pushesTo(String to) {
         return sentTo(to)
                 .filter(of -> of.message() instanceof GossipMessage.Push)
                 .count();
@@ -109,18 +109,18 @@ class LeaveProtocolTests {
     }
 
     private boolean isReleased() {
-        return outputs.contains(new NodeOutput.Parted());
+        return outputs.contains(new NodeOutput.LeaveCompleted());
     }
 
     @Test
     void leaveCompletesWhenThreeNeighboursStay() {
         start(3, "a", "b", "c", "other");
         leave();
-        answer("a", Reason.UNKNOWN_EDGE);
-        answer("b", Reason.UNKNOWN_EDGE);
+        respond("a", Reason.UNKNOWN_EDGE);
+        respond("b", Reason.UNKNOWN_EDGE);
         assertThat(isReleased()).isFalse();
 
-        answer("c", Reason.UNKNOWN_EDGE);
+        respond("c", Reason.UNKNOWN_EDGE);
 
         assertThat(isReleased()).isTrue();
         pass(LeaveProtocol.MAX_DURATION_MILLIS);
@@ -131,15 +131,15 @@ class LeaveProtocolTests {
     void otherMembersAreNotifiedWhenTheNeighboursLeaveToo() {
         start(2, "a", "b", "stays");
         leave();
-        answer("a", Reason.LEAVING);
-        answer("b", Reason.LEAVING);
+        respond("a", Reason.LEAVING);
+        respond("b", Reason.LEAVING);
         assertThat(isReleased()).isFalse();
 
         pass(LeaveProtocol.WAVE_MILLIS);
         assertThat(dialled()).containsExactly("stays");
         link("stays");
-        assertThat(news("stays")).isOne();
-        answer("stays", Reason.UNKNOWN_EDGE);
+        assertThat(pushesTo("stays")).isOne();
+        respond("stays", Reason.UNKNOWN_EDGE);
 
         assertThat(isReleased()).isTrue();
     }

@@ -46,10 +46,10 @@ class NodeClockTests {
         machine.handle(input, now);
     }
 
-    private List<NodeOutput.SetBack> setBack() {
+    private List<NodeOutput.ClockSetBack> setBack() {
         return outputs.stream()
-                .filter(NodeOutput.SetBack.class::isInstance)
-                .map(NodeOutput.SetBack.class::cast)
+                .filter(NodeOutput.ClockSetBack.class::isInstance)
+                .map(NodeOutput.ClockSetBack.class::cast)
                 .toList();
     }
 
@@ -57,8 +57,8 @@ class NodeClockTests {
         return machine.roster().view().member(TestNodes.SELF.node()).orElseThrow();
     }
 
-    private void isOfThePresent(Supplier<Long> stamp) {
-        assertThat(stamp.get() >>> 16).isBetween(NOW, NOW + now);
+    private void isOfThePresent(Supplier<Long> timestamp) {
+        assertThat(timestamp.get() >>> 16).isBetween(NOW, NOW + now);
     }
 
     @Test
@@ -66,10 +66,10 @@ class NodeClockTests {
         ahead = 0;
         handle(new NodeInput.CheckClock());
 
-        assertThat(setBack()).singleElement().satisfies(life -> {
-            assertThat(life.aheadMillis()).isBetween(HOUR - 1_000, HOUR + 1_000);
-            isOfThePresent(life::incarnation);
-            assertThat(self().incarnation()).isEqualTo(life.incarnation());
+        assertThat(setBack()).singleElement().satisfies(event -> {
+            assertThat(event.aheadMillis()).isBetween(HOUR - 1_000, HOUR + 1_000);
+            isOfThePresent(event::incarnation);
+            assertThat(self().incarnation()).isEqualTo(event.incarnation());
         });
         assertThat(self().since().toEpochMilli()).isLessThanOrEqualTo(NOW + now);
         assertThat(machine.state(ServiceReplica.NAME, ServiceReplica.class)
@@ -123,6 +123,6 @@ class NodeClockTests {
 
         assertThat(setBack())
                 .singleElement()
-                .satisfies(life -> assertThat(life.incarnation()).isEqualTo(NOW << 16));
+                .satisfies(event -> assertThat(event.incarnation()).isEqualTo(NOW << 16));
     }
 }

@@ -69,7 +69,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<ProtocolTimer> timers = new LinkedHashSet<>();
     private final Set<NodeId> linked = new HashSet<>();
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long now;
 
     private static Peer peer(String name) {
@@ -93,7 +93,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         while (random.hasMore()) {
             now += random.nextInt(4) == 0 ? random.nextInt(40_000) : 0;
             input(random).ifPresent(input -> machine.handle(input, now));
-            carryOut();
+            applyOutputs();
             assertThat(machine.roster().view().member(SELF.node()))
                     .hasValueSatisfying(member -> assertThat(member.status()).isEqualTo(MemberStatus.ALIVE));
             assertThat(machine.membership().activeCount()).isLessThanOrEqualTo(PEERS.size());
@@ -138,7 +138,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
                         random.nextBoolean(),
                         1_000)));
             default ->
-                DecoderContract.decoded(() -> NodeFrames.decode(came(frame(random, peer))))
+                DecoderContract.decoded(() -> NodeFrames.decode(asReceived(frame(random, peer))))
                         .flatMap(message -> message)
                         .map(message -> new NodeInput.Received(peer, message));
         };
@@ -155,7 +155,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
 
     /** Some are any bytes, most are such that they get past the codec. */
     /** As the other side gets it. */
-    private static Frame came(Frame sent) {
+    private static Frame asReceived(Frame sent) {
         return new Frame(sent.protocol(), sent.assemble());
     }
 
@@ -177,9 +177,9 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
             case 5 -> NodeFrames.encode(relayed(random, from));
             default -> {
                 FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
-                ReplicaMessage said = DecoderContract.decoded(() -> hostile.message(asked))
+                ReplicaMessage said = DecoderContract.decoded(() -> hostile.message(lastSent))
                         .flatMap(message -> message)
-                        .orElse(asked);
+                        .orElse(lastSent);
                 yield NodeFrames.encode(new ReplicaFrame(random.any(REPLICAS), said));
             }
         };
@@ -256,7 +256,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
     /** Like an entry of the roster, of the services or of the map: a key of theirs, and a version as long as theirs. */
     private static ReplicaEntry entry(FuzzedRandom random) {
         String node = (random.nextInt(3) == 0 ? SELF : random.any(PEERS)).node().value();
-        ByteString stamp = ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES)
+        ByteString timestamp = ByteString.copyFrom(ByteBuffer.allocate(Long.BYTES)
                 .putLong((EPOCH << 16) + random.nextInt(4))
                 .flip());
         ByteString value = random.nextInt(4) == 0 ? null : ByteString.copyFrom(random.bytes(60));
@@ -264,27 +264,27 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
             case 0 ->
                 new ReplicaEntry(
                         ByteString.copyFromUtf8(node),
-                        stamp.concat(ByteString.copyFrom(new byte[] {0, 0, 0, 0, (byte) random.nextInt(6)})),
+                        timestamp.concat(ByteString.copyFrom(new byte[] {0, 0, 0, 0, (byte) random.nextInt(6)})),
                         value);
-            case 1 -> new ReplicaEntry(ByteString.copyFromUtf8("s\0" + node), stamp.concat(stamp), value);
+            case 1 -> new ReplicaEntry(ByteString.copyFromUtf8("s\0" + node), timestamp.concat(timestamp), value);
             default ->
                 new ReplicaEntry(
                         ByteString.copyFromUtf8("k" + random.nextInt(3)),
-                        stamp.concat(ByteString.copyFromUtf8(node)),
+                        timestamp.concat(ByteString.copyFromUtf8(node)),
                         value);
         };
     }
 
-    private void carryOut() {
+    private void applyOutputs() {
         for (ProtocolOutput output : outputs) {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 assertThat(deliver.delivery().message().address()).isEqualTo(ADDRESS);
             } else if (output instanceof RecordingEffects.Send send) {
                 if (send.message() instanceof ReplicaFrame of) {
-                    asked = of.message();
+                    lastSent = of.message();
                 }
                 assertThat(send.to()).isNotEqualTo(SELF.node());
-                assertThat(NodeFrames.decode(came(NodeFrames.encode(send.message(ProtocolMessage.class)))))
+                assertThat(NodeFrames.decode(asReceived(NodeFrames.encode(send.message(ProtocolMessage.class)))))
                         .get()
                         .isEqualTo(send.message());
             } else if (output instanceof RecordingEffects.Schedule schedule) {

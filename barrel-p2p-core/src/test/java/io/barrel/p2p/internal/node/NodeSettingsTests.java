@@ -12,7 +12,7 @@ class NodeSettingsTests {
     private record Wind(int knots) implements PartConfig {}
 
     @Test
-    void partFindsItsOptionsByTheirTypeAndElseHasItsDefaults() {
+    void stateFindsItsOptionsByTypeOrUsesItsDefaults() {
         NodeSettings settings = TestNodes.settings(1, new Tide(2));
 
         assertThat(settings.options(Tide.class, new Tide(0))).isEqualTo(new Tide(2));

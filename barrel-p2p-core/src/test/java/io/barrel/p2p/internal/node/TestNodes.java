@@ -94,7 +94,7 @@ final class TestNodes {
         return new NodeMachine(settings(incarnation), ports, new RecordingEffects<>(outputs));
     }
 
-    static NodeSettings settings(long incarnation, PartConfig... parts) {
+    static NodeSettings settings(long incarnation, PartConfig... stateConfigs) {
         return new NodeSettings(
                 SELF,
                 incarnation,
@@ -110,7 +110,7 @@ final class TestNodes {
                 375,
                 1_500,
                 30_000,
-                List.of(parts),
+                List.of(stateConfigs),
                 null);
     }
 }

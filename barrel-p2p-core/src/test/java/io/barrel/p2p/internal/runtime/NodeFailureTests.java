@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A node in whose own work an unexpected error occurs. */
 class NodeFailureTests extends LocalNodesTest {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ByzantineRuntime runtime = new ByzantineRuntime();
     private final FailingClock clock = new FailingClock();
@@ -63,7 +63,7 @@ class NodeFailureTests extends LocalNodesTest {
         assertThat(failure.cause()).isSameAs(missing);
         assertThat(failure.problem()).contains("com.example.Gone is not on the class path");
         assertThat(node.gossip().publish("news", ByteBuffer.allocate(1)))
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableThat()
                 .withMessageContainingAll("stopped because of an error", "com/example/Gone");
     }
@@ -72,26 +72,26 @@ class NodeFailureTests extends LocalNodesTest {
     void failedNodeGivesUpItsLeadershipAndFailsWhatIsPending() {
         start(UnaryOperator.identity());
         Candidacy own = node.leaders().campaign("boss");
-        await().atMost(PATIENCE).until(() -> own.leadership().isPresent());
+        await().atMost(AWAIT_TIMEOUT).until(() -> own.leadership().isPresent());
         LocalNode other = startOther();
         Candidacy next = other.p2p.leaders().campaign("boss");
-        AtomicBoolean asked = new AtomicBoolean();
+        AtomicBoolean called = new AtomicBoolean();
         other.p2p.messaging().handle("never", message -> {
-            asked.set(true);
+            called.set(true);
             return new CompletableFuture<>();
         });
         CompletionStage<ByteBuffer> pending =
                 node.messaging().request(other.name, "never", ByteBuffer.allocate(1), Map.of(), Duration.ofMinutes(5));
-        await().atMost(PATIENCE).untilTrue(asked);
+        await().atMost(AWAIT_TIMEOUT).untilTrue(called);
 
         runtime.onLoop(this::lackClass);
 
         awaitPermanentFailure();
         assertThat(own.leadership()).isEmpty();
         assertThat(pending.toCompletableFuture().handle((reply, failure) -> failure != null))
-                .succeedsWithin(PATIENCE)
+                .succeedsWithin(AWAIT_TIMEOUT)
                 .isEqualTo(true);
-        await().atMost(PATIENCE).until(() -> next.leadership().isPresent());
+        await().atMost(AWAIT_TIMEOUT).until(() -> next.leadership().isPresent());
     }
 
     @Test
@@ -132,8 +132,8 @@ class NodeFailureTests extends LocalNodesTest {
 
         clock.failOnceBelow("InboundHandler");
 
-        await().atMost(PATIENCE).until(clock::hasFailed);
-        assertThat(other.p2p.neighbours(NodeId.of("failing@test"), PATIENCE)).succeedsWithin(PATIENCE);
+        await().atMost(AWAIT_TIMEOUT).until(clock::hasFailed);
+        assertThat(other.p2p.neighbours(NodeId.of("failing@test"), AWAIT_TIMEOUT)).succeedsWithin(AWAIT_TIMEOUT);
         assertUndisturbed(before);
     }
 
@@ -181,7 +181,7 @@ class NodeFailureTests extends LocalNodesTest {
         map.put("a", "1");
         map.put("b", "2");
 
-        await().atMost(PATIENCE).until(() -> changes.get() == 2 && plans.get() > 0 && lookUps.get() > 0);
+        await().atMost(AWAIT_TIMEOUT).until(() -> changes.get() == 2 && plans.get() > 0 && lookUps.get() > 0);
         assertUndisturbed(before);
     }
 
@@ -206,7 +206,7 @@ class NodeFailureTests extends LocalNodesTest {
     private LocalNode startOther() {
         String contact = node.node().orElseThrow().self().address().toString();
         LocalNode other = start("other", builder -> builder.contactNodes(List.of(contact)));
-        await().atMost(PATIENCE).until(() -> node.roster().member(other.name).isPresent());
+        await().atMost(AWAIT_TIMEOUT).until(() -> node.roster().member(other.name).isPresent());
         return other;
     }
 
@@ -215,14 +215,14 @@ class NodeFailureTests extends LocalNodesTest {
     }
 
     private void awaitRestart(long before) {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() ->
                         node.node().filter(info -> info.incarnation() > before).isPresent()
                                 && node.failure().isEmpty());
     }
 
     private NodeFailure awaitPermanentFailure() {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .until(() -> node.node().isEmpty()
                         && node.failure().filter(NodeFailure::isPermanent).isPresent());
         return node.failure().orElseThrow();

@@ -9,7 +9,7 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mockConstruction;
 
 import io.barrel.p2p.internal.protocol.Effects;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.state.revocation.RevocationReplica;
 import io.barrel.p2p.wire.NodeId;
@@ -51,7 +51,7 @@ class EventOfAPartTests {
     private static void make(RevocationReplica part, Effects<?, ?, ?> effects) {
         given(part.name()).willReturn(RevocationReplica.NAME);
         willAnswer(told -> {
-                    ((Effects<?, ?, PartOutput>) effects).emit(new PartOutput.Emit(TIDE));
+                    ((Effects<?, ?, StateOutput>) effects).emit(new StateOutput.Emit(TIDE));
                     return null;
                 })
                 .given(part)

@@ -111,7 +111,7 @@ class TwoNodesTests {
     }
 
     @Test
-    void broadcastReachesTheListenersOfBothAndTellsItsOrigin() {
+    void broadcastReachesTheListenersOfBothAndReportsItsOrigin() {
         byte[] headline = "{\"headline\":\"tea is cheap\"}".getBytes(StandardCharsets.UTF_8);
 
         assertThat(second().context.getBean(Gossip.class).publish("news", headline))
@@ -153,7 +153,7 @@ class TwoNodesTests {
     }
 
     @Test
-    void connectionsTellWhoDialledAndHowThePeerProvedItself() {
+    void connectionsReportWhoDialledAndHowThePeerProvedItself() {
         // The figures are those of the last question.
         await().atMost(PATIENCE).untilAsserted(() -> {
             JsonNode incoming = entry(first(), "connections", "connections", second());
@@ -194,7 +194,7 @@ class TwoNodesTests {
     }
 
     @Test
-    void summaryAndHealthTellThatTheNodeIsJoined() {
+    void summaryAndHealthReportThatTheNodeIsJoined() {
         JsonNode summary = second().json("/p2p");
         assertThat(summary.path("node").path("id").asString()).isEqualTo("orders@second");
         assertThat(summary.path("node").path("state").asString()).isEqualTo("joined");

@@ -51,7 +51,7 @@ class HyParViewEvidenceTests {
                 .mapToObj(HyParViewEvidenceTests::run)
                 .toList();
         graph(runs.get(0).stable());
-        runs.forEach(this::tell);
+        runs.forEach(this::report);
         cost.total();
         reliability.write(directory.resolve("reliability.csv"));
         healing.write(directory.resolve("healing.csv"));
@@ -74,7 +74,7 @@ class HyParViewEvidenceTests {
         return new Run(percent, cluster.overlay(), inputs, seconds, new MassFailure(cluster, percent / 100.0));
     }
 
-    private void tell(Run run) {
+    private void report(Run run) {
         int percent = run.percent();
         MassFailure failure = run.failure();
         cost.add(percent + " % died", run.inputsUntilStable(), run.secondsUntilStable());

@@ -36,8 +36,8 @@ class PartitionEvidenceTests {
     private static final int BEFORE = 10_000;
     private static final int WRITES = 500;
     private static final Duration APART = Duration.ofMinutes(3);
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Test
     void halvesThatBothWroteAgreeAgain() throws IOException {
@@ -91,8 +91,8 @@ class PartitionEvidenceTests {
         double link = -1;
         double rosters = -1;
         double mapsEqual = -1;
-        while (cluster.now() - healed < PATIENCE.toMillis() && (rosters < 0 || mapsEqual < 0)) {
-            cluster.settle(LOOK);
+        while (cluster.now() - healed < TIMEOUT.toMillis() && (rosters < 0 || mapsEqual < 0)) {
+            cluster.settle(POLL_INTERVAL);
             double seconds = (cluster.now() - healed) / 1_000.0;
             if (link < 0 && cluster.connected()) {
                 link = seconds;

@@ -31,11 +31,11 @@ class RotationEvidenceTests {
 
     @Test
     void rotatingEdgesUndoWhatAHurryOfJoinsDid() throws IOException {
-        double still = run("never", Duration.ofDays(1));
+        double withoutRotation = run("never", Duration.ofDays(1));
         double rotating = run("5 min", HyParViewConfig.DEFAULT.rotatePeriod());
         table.write(directory.resolve("rotation.csv"));
         plot.write(directory.resolve("rotation.png"));
-        assertThat(rotating).isLessThan(still);
+        assertThat(rotating).isLessThan(withoutRotation);
     }
 
     private double run(String name, Duration period) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DiskFaults {
 
     private static final List<Integer> ALL = List.of(1, 2, 3);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration LASTING = Duration.ofSeconds(10);
 
     private enum Fault {
@@ -72,13 +72,13 @@ class DiskFaults {
             long end = System.currentTimeMillis();
             fault.end(disk);
             ProcessCluster.pass(LASTING);
-            String row = "| " + fault + " | " + told(nodes.get(0), begin, end) + " | " + told(nodes.get(1), begin, end)
-                    + " | " + (fault.passes() ? told(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
+            String row = "| " + fault + " | " + summarize(nodes.get(0), begin, end) + " | " + summarize(nodes.get(1), begin, end)
+                    + " | " + (fault.passes() ? summarize(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
 
             killAndStart(cluster, fault.passes());
             StoredKeys stored = new StoredKeys();
             stored.add(nodes);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(cluster.awake())
                             .allSatisfy(
                                     node -> assertThat(stored.missingAt(node)).isZero()));
@@ -97,15 +97,15 @@ class DiskFaults {
     }
 
     /** How many writes were stored in that time, how many failed and why, and when the first of each was reported. */
-    private static String told(NodeProcess node, long begin, long end) {
-        Map<String, List<ProcessEvent>> told = node.events().stream()
+    private static String summarize(NodeProcess node, long begin, long end) {
+        Map<String, List<ProcessEvent>> eventsByKind = node.events().stream()
                 .filter(event -> event.epochMillis() >= begin && event.epochMillis() < end)
                 .filter(event -> event.type().equals("stored") || event.type().equals("failed"))
                 .collect(Collectors.groupingBy(
                         event -> event.type().equals("stored") ? "stored" : event.detail(),
                         TreeMap::new,
                         Collectors.toList()));
-        return told.entrySet().stream()
+        return eventsByKind.entrySet().stream()
                 .map(each -> each.getValue().size() + " " + each.getKey() + " from "
                         + (each.getValue().get(0).epochMillis() - begin) + " ms on")
                 .collect(Collectors.joining(", "));

@@ -33,7 +33,7 @@ class DnsDiscoveryIT {
 
     private static final int SERVER = 6;
     private static final int MOVED = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** Nobody has it: the router answers that it cannot be reached. */
     private static final String NOWHERE = "10.77.1.99";
@@ -85,7 +85,7 @@ class DnsDiscoveryIT {
     @Test
     void nodesThatStartBeforeTheirNameExistsMeetOnceItDoes() throws IOException {
         cluster.startAll();
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> network.hosts().subList(0, NODES).stream().allMatch(dns::wasQueriedBy));
         assertThat(cluster.running())
                 .allSatisfy(node -> assertThat(node.neighbours().active()).isEmpty());

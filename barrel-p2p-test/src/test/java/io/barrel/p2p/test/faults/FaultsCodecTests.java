@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class FaultsCodecTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @TempDir
     private Path data;
@@ -38,10 +38,10 @@ class FaultsCodecTests {
 
             assertThat(client.membership()
                             .join(server.node().orElseThrow().self().address().toString()))
-                    .succeedsWithin(PATIENCE);
+                    .succeedsWithin(TIMEOUT);
 
-            assertThat(client.messaging().request(NodeId.of(accepting), "echo", ByteBuffer.wrap(payload), PATIENCE))
-                    .succeedsWithin(PATIENCE)
+            assertThat(client.messaging().request(NodeId.of(accepting), "echo", ByteBuffer.wrap(payload), TIMEOUT))
+                    .succeedsWithin(TIMEOUT)
                     .isEqualTo(ByteBuffer.wrap(payload));
         }
     }

@@ -34,7 +34,7 @@ class MigrationTimes {
 
     private static final int ROUNDS = 15;
     private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final String TAG = "bytes";
 
     private static final int BLOCK = 64 << 10;
@@ -95,7 +95,7 @@ class MigrationTimes {
         Reader atB = new Reader();
         try (BarrelP2p a = start("a", directory, List.of(), atA);
                 BarrelP2p b = start("b", directory, List.of(address(a)), atB)) {
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .until(() ->
                             b.paths().to(name(a)).toCompletableFuture().join().isPresent());
             CompletableFuture<Long> fromA = write(a, name(b));
@@ -106,8 +106,8 @@ class MigrationTimes {
             measure("is moved by the other node", atA, atB, () -> move(a, b));
 
             running.set(false);
-            assertThat(atB.total).succeedsWithin(PATIENCE).isEqualTo(fromA.join());
-            assertThat(atA.total).succeedsWithin(PATIENCE).isEqualTo(fromB.join());
+            assertThat(atB.total).succeedsWithin(TIMEOUT).isEqualTo(fromA.join());
+            assertThat(atA.total).succeedsWithin(TIMEOUT).isEqualTo(fromB.join());
             table.append(String.format(Locale.ROOT, "%nRead: %,d of %,d bytes, and ", atB.total.join(), fromA.join()))
                     .append(String.format(Locale.ROOT, "%,d of %,d%n", atA.total.join(), fromB.join()));
         }
@@ -160,7 +160,7 @@ class MigrationTimes {
     }
 
     private static void move(BarrelP2p node, BarrelP2p peer) {
-        node.paths().migrate(name(peer), PATIENCE).toCompletableFuture().join();
+        node.paths().migrate(name(peer), TIMEOUT).toCompletableFuture().join();
     }
 
     private void measure(String what, Reader atA, Reader atB, Runnable action) {

@@ -196,7 +196,7 @@ final class NodeMain {
     /** Counts what one subscriber receives. */
     private static final class DeliveryCounter implements GossipListener {
 
-        private final Map<String, Integer> heard = new ConcurrentHashMap<>();
+        private final Map<String, Integer> deliveries = new ConcurrentHashMap<>();
         private final Map<String, Long> times = new ConcurrentHashMap<>();
 
         @Override
@@ -204,7 +204,7 @@ final class NodeMain {
             long now = System.nanoTime();
             String text = StandardCharsets.UTF_8.decode(broadcast.payload()).toString();
             times.putIfAbsent(text, now);
-            heard.merge(text, 1, Integer::sum);
+            deliveries.merge(text, 1, Integer::sum);
         }
 
         long firstTime(String text) {
@@ -212,7 +212,7 @@ final class NodeMain {
         }
 
         int times(String text) {
-            return heard.getOrDefault(text, 0);
+            return deliveries.getOrDefault(text, 0);
         }
     }
 

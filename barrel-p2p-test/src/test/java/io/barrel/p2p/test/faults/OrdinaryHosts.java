@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class OrdinaryHosts {
 
     private static final int NODES = 3;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern LINE = Pattern.compile("\\d\\d:\\d\\d:\\d\\d\\.\\d{3} (INFO|WARN|ERROR) .*");
     private static final Path TABLE = Convergence.DIRECTORY.resolve("hosts.md");
     private static final List<String> rows = new ArrayList<>();
@@ -90,33 +90,33 @@ class OrdinaryHosts {
                         host -> ProcessCluster.name(host.number()), host -> situation.address(host.number()))));
         long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
         nodes.get(1).publish(LARGE);
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(nodes)
                         .allSatisfy(node -> assertThat(node.deliveries(LARGE)).containsExactly(1, 1)));
         if (situation == HostSetup.NEW_ADDRESS) {
             assertAllRead(0, 1);
             assertAllRead(1, 0);
         }
-        tell(situation, millis);
+        report(situation, millis);
     }
 
     private void stream(int from, int to) {
         nodes.get(from).request("stream " + nodes.get(to).name(), "streaming");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> !nodes.get(to).request("read", "read ").equals("0"));
     }
 
     /** Ends the stream: nothing of it was lost. */
     private void assertAllRead(int from, int to) {
         String written = nodes.get(from).request("end", "written ");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(nodes.get(to).request("read", "read ")).isEqualTo(written));
     }
 
     /** Waits until all are neighbours, and know each other at those addresses at least. */
     private void awaitTogether(Map<NodeId, String> addresses) {
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .pollInterval(Duration.ofMillis(100))
                 .untilAsserted(() -> assertThat(nodes).allSatisfy(node -> {
                     assertThat(node.neighbours().active()).hasSize(NODES - 1);
@@ -125,7 +125,7 @@ class OrdinaryHosts {
                 }));
     }
 
-    private void tell(HostSetup situation, long millis) throws IOException {
+    private void report(HostSetup situation, long millis) throws IOException {
         List<String> lines =
                 nodes.stream().map(node -> Long.toString(lines(node))).toList();
         rows.add("| %s | %.1f s | %s |".formatted(situation, millis / 1_000.0, String.join(", ", lines)));

@@ -69,8 +69,8 @@ class OverlayFaultsTests {
     private static OverlaySnapshot overlay(int activeSize, String... views) {
         Map<NodeId, ViewSnapshot> nodes = new HashMap<>();
         for (int i = 0; i < views.length; i++) {
-            String told = views[i].replaceAll("(n\\d)", "$1@faults");
-            nodes.put(ProcessCluster.name(i + 1), ViewSnapshot.parse(told));
+            String reported = views[i].replaceAll("(n\\d)", "$1@faults");
+            nodes.put(ProcessCluster.name(i + 1), ViewSnapshot.parse(reported));
         }
         return new OverlaySnapshot(nodes, activeSize);
     }

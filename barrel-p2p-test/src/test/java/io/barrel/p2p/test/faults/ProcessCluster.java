@@ -183,17 +183,17 @@ final class ProcessCluster implements AutoCloseable {
             texts.add(text);
             node.publish(text);
         }
-        awaitNone(overlay -> deliveryFaults(texts, heard -> heard < 1));
-        staysWithout(overlay -> deliveryFaults(texts, heard -> heard != 1), MOMENT.dividedBy(5));
+        awaitNone(overlay -> deliveryFaults(texts, deliveryCounts -> deliveryCounts < 1));
+        staysWithout(overlay -> deliveryFaults(texts, deliveryCounts -> deliveryCounts != 1), MOMENT.dividedBy(5));
     }
 
     private List<String> deliveryFaults(List<String> texts, IntPredicate wrong) {
         List<String> faults = new ArrayList<>();
         for (NodeProcess node : awake()) {
             for (String text : texts) {
-                List<Integer> heard = node.deliveries(text);
-                if (heard.stream().anyMatch(wrong::test)) {
-                    faults.add(node.name() + " heard " + text + " " + heard + " times");
+                List<Integer> deliveryCounts = node.deliveries(text);
+                if (deliveryCounts.stream().anyMatch(wrong::test)) {
+                    faults.add(node.name() + " heard " + text + " " + deliveryCounts + " times");
                 }
             }
         }

@@ -19,7 +19,7 @@ class RestartOfAllIT {
 
     private static final int KILLS = Integer.getInteger("faults.restarts", 5);
     private static final List<Integer> ALL = List.of(1, 2, 3);
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int WRITERS = 8;
 
     /** How many values are stored between two kills at least. */
@@ -47,7 +47,7 @@ class RestartOfAllIT {
                 startAll(cluster);
             }
             awaitRuns(3);
-            await().atMost(PATIENCE)
+            await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(new TreeSet<>(ran())).containsExactlyElementsOf(eachSecond()));
             assertThat(ran().size() - new TreeSet<>(ran()).size())
                     .as("runs that were repeated")
@@ -63,11 +63,11 @@ class RestartOfAllIT {
                 ALL.size(), directory, Convergence.DIRECTORY.resolve("stored"), TimingProfile.TEST)) {
             cluster.startAll();
             for (int kill = 0; kill < KILLS; kill++) {
-                String life = "life" + kill;
+                String incarnation = "life" + kill;
                 cluster.running()
-                        .forEach(node -> node.request("write " + node.name().name() + life + " " + WRITERS, "writing"));
+                        .forEach(node -> node.request("write " + node.name().name() + incarnation + " " + WRITERS, "writing"));
                 int before = stored.count();
-                await().atMost(PATIENCE).until(() -> {
+                await().atMost(TIMEOUT).until(() -> {
                     stored.add(cluster.running());
                     return stored.count() >= before + MORE;
                 });
@@ -76,7 +76,7 @@ class RestartOfAllIT {
                 stored.add(killed);
                 cluster.startAll();
                 // Each has at once what it has stored itself, and soon what the others have.
-                await().atMost(PATIENCE)
+                await().atMost(TIMEOUT)
                         .untilAsserted(() -> assertThat(cluster.running())
                                 .allSatisfy(node ->
                                         assertThat(stored.missingAt(node)).isZero()));
@@ -98,7 +98,7 @@ class RestartOfAllIT {
      */
     private void awaitRuns(int more) {
         List<NodeProcess> last = processes.subList(processes.size() - ALL.size(), processes.size());
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> last.stream().mapToLong(node -> ran(node).size()).sum() >= more
                         && Collections.max(ran()) > System.currentTimeMillis() - 2 * SECOND);
     }

@@ -34,7 +34,7 @@ class ServicesIT {
     private static final int VICTIM = 12;
     private static final int REGISTRATIONS = 100;
     private static final int OF_ONE = 50;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration CHURN = Duration.ofSeconds(15);
@@ -75,19 +75,19 @@ class ServicesIT {
         for (NodeProcess node : nodes()) {
             node.services().register(node.name().name(), 1);
         }
-        int most = 0;
+        int max = 0;
         for (NodeProcess from : nodes()) {
             for (NodeProcess to : nodes()) {
                 String service = to.name().name() + "-0";
                 awaitSeen(from, service);
                 assertThat(from.services().call(service, TIMEOUT))
                         .isEqualTo(to.name().value());
-                most = Math.max(most, from.services().otherLinks());
+                max = Math.max(max, from.services().otherLinks());
             }
         }
-        assertThat(most).isGreaterThan(TimingProfile.CHURN.membership().activeSize());
+        assertThat(max).isGreaterThan(TimingProfile.CHURN.membership().activeSize());
         for (NodeProcess node : nodes()) {
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .pollInterval(POLL)
                     .until(() -> node.services().otherLinks() == 0);
             assertThat(node.services().activeLinks()).isPositive();
@@ -134,7 +134,7 @@ class ServicesIT {
         cluster.kill(List.of(VICTIM));
 
         List<NodeProcess> survivors = nodes();
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(POLL).until(() -> {
+        await().atMost(AWAIT_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(POLL).until(() -> {
             List<Offered> seen = survivors.stream()
                     .map(node -> node.services().offeredBy(victim, "doomed"))
                     .toList();
@@ -146,12 +146,12 @@ class ServicesIT {
             assertThat(node.services().call("doomed-0", TIMEOUT)).isEqualTo("!NO_SUCH_SERVICE");
             assertThat(node.services().request(victim, "who", TIMEOUT)).isEqualTo("!UNREACHABLE");
             awaitNothingPending(node);
-            await().atMost(PATIENCE)
+            await().atMost(AWAIT_TIMEOUT)
                     .pollInterval(POLL)
                     .until(() -> doom(node, begin).size() == 1 + OF_ONE);
-            List<String> told = doom(node, begin);
-            assertThat(told.get(0)).as("first of what " + node.name() + " told").isEqualTo("dead");
-            assertThat(told.subList(1, told.size())).containsOnly("servicedown");
+            List<String> reported = doom(node, begin);
+            assertThat(reported.get(0)).as("first of what " + node.name() + " told").isEqualTo("dead");
+            assertThat(reported.subList(1, reported.size())).containsOnly("servicedown");
         }
     }
 
@@ -221,7 +221,7 @@ class ServicesIT {
         awaitRelayedAnswer(other, "beyond5-0", one);
 
         cluster.network().restore();
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInterval(POLL)
                 .until(() ->
                         one.services().relayedLinks() == 0 && other.services().relayedLinks() == 0);
@@ -231,7 +231,7 @@ class ServicesIT {
 
     /** A link that was up when the path was cut may cost a call its time; the next finds the way. Idle links are closed soon. */
     private static void awaitRelayedAnswer(NodeProcess from, String service, NodeProcess owner) {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> from.services()
@@ -241,7 +241,7 @@ class ServicesIT {
     }
 
     private static void awaitNothingPending(NodeProcess node) {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(POLL)
                 .until(() -> node.services().pending() == 0);
@@ -253,7 +253,7 @@ class ServicesIT {
 
     /** Waits until every node sees all services of that prefix. */
     private void awaitOffered(NodeId member, String prefix) {
-        await().atMost(PATIENCE)
+        await().atMost(AWAIT_TIMEOUT)
                 .pollInterval(POLL)
                 .until(() -> nodes().stream()
                         .allMatch(node ->
@@ -261,7 +261,7 @@ class ServicesIT {
     }
 
     private static long awaitSeen(NodeProcess node, String service) {
-        return await().atMost(PATIENCE)
+        return await().atMost(AWAIT_TIMEOUT)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> node.services().seenAt(service), time -> time != 0);

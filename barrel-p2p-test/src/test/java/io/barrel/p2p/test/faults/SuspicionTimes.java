@@ -24,7 +24,7 @@ class SuspicionTimes {
 
     private static final int NODES = 10;
     private static final int ROUNDS = 4;
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final Duration SHORT_STOP = Duration.ofSeconds(3);
     private static final int SERVICES = 10;
 
@@ -107,7 +107,7 @@ class SuspicionTimes {
     }
 
     private static long awaitEvent(NodeProcess witness, String type, int victim, long begin) {
-        return await().atMost(PATIENCE).until(() -> firstEvent(witness, type, victim, begin), time -> time > 0);
+        return await().atMost(TIMEOUT).until(() -> firstEvent(witness, type, victim, begin), time -> time > 0);
     }
 
     private static long firstEvent(NodeProcess witness, String type, int victim, long begin) {

@@ -52,7 +52,7 @@ class P2pClusterTests {
     }
 
     @Test
-    void failureTellsTheSeedAndTheClusterIsClosed() {
+    void failureReportsTheSeedAndTheClusterIsClosed() {
         Failing.seen.clear();
 
         EngineTestKit.engine("junit-jupiter")

@@ -42,9 +42,9 @@ final class ClockSkewReporter {
             differsSince = now;
         }
         Set<NodeId> differing = comparison.differing().keySet();
-        boolean news = reportedSubject != Subject.NONE
+        boolean report = reportedSubject != Subject.NONE
                 && ((comparison.decided() && !decided) || !reportedNodes.containsAll(differing));
-        if (now < Math.max(differsSince + SETTLE_MILLIS, reportedAt + (news ? MIN_INTERVAL_MILLIS : interval))) {
+        if (now < Math.max(differsSince + SETTLE_MILLIS, reportedAt + (report ? MIN_INTERVAL_MILLIS : interval))) {
             return ClockSkewReport.NONE;
         }
         interval =
@@ -74,12 +74,12 @@ final class ClockSkewReporter {
         if (recovered.isEmpty() && now - reportedAt < PeerClocks.READING_TTL_MILLIS) {
             return ClockSkewReport.NONE;
         }
-        ClockSkewReport news = recovered.isEmpty()
+        ClockSkewReport report = recovered.isEmpty()
                 ? ClockSkewReport.NONE
                 : new ClockSkewReport(reportedSubject, true, comparison, recovered);
         reportedSubject = Subject.NONE;
         decided = false;
         reportedNodes.clear();
-        return news;
+        return report;
     }
 }

@@ -26,7 +26,7 @@ public final class NodeClock {
 
     private long wallOffset;
     private long now;
-    private boolean begun;
+    private boolean started;
     private boolean stepped;
     private long reportCheckedAt;
 
@@ -48,7 +48,7 @@ public final class NodeClock {
 
     /** The time of day at the last check, in milliseconds since 1970. */
     public long millis() {
-        return begun ? effectiveOffset + now : Math.max(wallMillis.getAsLong(), minMillis);
+        return started ? effectiveOffset + now : Math.max(wallMillis.getAsLong(), minMillis);
     }
 
     /** What the wall clock says, right or wrong. */
@@ -67,8 +67,8 @@ public final class NodeClock {
         now = when;
         long before = wallOffset;
         wallOffset = wallMillis.getAsLong() - when;
-        if (!begun) {
-            begun = true;
+        if (!started) {
+            started = true;
             before = wallOffset;
             effectiveOffset = Math.max(wallOffset, minMillis - when);
         }

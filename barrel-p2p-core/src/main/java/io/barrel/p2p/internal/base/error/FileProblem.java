@@ -30,8 +30,8 @@ public final class FileProblem {
     /** One sentence with the path and the reason, for any failure. */
     public static String of(Throwable e) {
         if (e instanceof FileSystemException failure && failure.getFile() != null) {
-            String who = e instanceof AccessDeniedException ? " to the user that runs this node" : "";
-            return failure.getFile() + ": " + reason(failure) + who;
+            String userHint = e instanceof AccessDeniedException ? " to the user that runs this node" : "";
+            return failure.getFile() + ": " + reason(failure) + userHint;
         }
         return e.getMessage() == null || e instanceof Error ? e.toString() : e.getMessage();
     }

@@ -51,7 +51,7 @@ public final class LinkageProblem {
         return "A class is missing or incompatible: " + error + (origin.equals(error) ? "" : ", caused by " + origin)
                 + "."
                 + named().map(name -> " " + name + " " + location(name) + ".").orElse("")
-                + thrower(origin)
+                + throwingClass(origin)
                         .map(name -> " The error occurred in " + name + ", which " + location(name) + ".")
                         .orElse("");
     }
@@ -86,7 +86,7 @@ public final class LinkageProblem {
                 .map(name -> name.group().replace('/', '.'));
     }
 
-    private static Optional<String> thrower(Throwable origin) {
+    private static Optional<String> throwingClass(Throwable origin) {
         return Stream.of(origin.getStackTrace())
                 .map(StackTraceElement::getClassName)
                 .filter(name -> !OF_THE_JDK.matcher(name).matches() && !name.endsWith("ClassLoader"))

@@ -13,7 +13,7 @@ public final class Redaction {
     private static final int MAX_CAUSES = 10;
 
     /** Like a log level, it holds for the whole JVM. */
-    private static final AtomicInteger showing = new AtomicInteger();
+    private static final AtomicInteger showValuesCount = new AtomicInteger();
 
     private Redaction() {}
 
@@ -22,17 +22,17 @@ public final class Redaction {
 
     /** Turns redaction off, until {@link #hideValues} was called as often. */
     public static void showValues() {
-        showing.incrementAndGet();
+        showValuesCount.incrementAndGet();
     }
 
     /** Undoes one call of {@link #showValues}. */
     public static void hideValues() {
-        showing.decrementAndGet();
+        showValuesCount.decrementAndGet();
     }
 
     /** Whether values may be logged. */
     public static boolean isOff() {
-        return showing.get() > 0;
+        return showValuesCount.get() > 0;
     }
 
     /** A copy of a failure and its causes that has only class names and stack traces; the failure itself if values are shown. */

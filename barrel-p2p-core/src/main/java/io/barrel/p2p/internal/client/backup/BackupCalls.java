@@ -25,9 +25,9 @@ final class BackupCalls {
 
     /** Waits until a command is applied. */
     static void execute(BackupPort node, StateCommand command) {
-        CommandResult answer = await(node, node.submit(command));
-        if (answer.outcome() != CommandResult.Outcome.DONE) {
-            throw new IllegalStateException("The node refuses: " + answer.detail());
+        CommandResult result = await(node, node.submit(command));
+        if (result.outcome() != CommandResult.Outcome.DONE) {
+            throw new IllegalStateException("The node refuses: " + result.detail());
         }
     }
 

@@ -83,13 +83,13 @@ final class BackupDirectory {
 
     /** A name for a new file, if there are not too many with that beginning. Creates the directory. */
     Path next(String prefix, String suffix) {
-        List<BackupFile> former =
+        List<BackupFile> previous =
                 list().stream().filter(file -> file.name().startsWith(prefix)).toList();
-        if (former.size() >= Backups.MAX_FILES) {
+        if (previous.size() >= Backups.MAX_FILES) {
             throw new BackupException(
                     Reason.TOO_MANY_FILES,
-                    directory + " has " + former.size() + " files " + prefix + "*, and takes no more. Delete or move"
-                            + " one; the oldest is " + former.get(0).name() + ".");
+                    directory + " has " + previous.size() + " files " + prefix + "*, and takes no more. Delete or move"
+                            + " one; the oldest is " + previous.get(0).name() + ".");
         }
         try {
             files.openDirectory(directory);

@@ -74,14 +74,14 @@ final class Exporter {
         }
     }
 
-    private void export(String part, ReplicaEntry entry) {
+    private void export(String stateName, ReplicaEntry entry) {
         if (entry.key().isEmpty()) {
             // Metadata of the replicated state itself.
             return;
         }
         JsonLine line = null;
         for (EntryFormat format : formats) {
-            if (format.stateName().equals(part)) {
+            if (format.stateName().equals(stateName)) {
                 line = format.write(entry, now);
             }
         }

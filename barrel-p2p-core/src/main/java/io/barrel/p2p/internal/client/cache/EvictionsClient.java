@@ -144,18 +144,18 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
                 ? CompletableFuture.failedFuture(new IllegalStateException(
                         notRunning.message("evict from the cache " + cache + " of other nodes")))
                 : node.submit(new EvictionCommand.Evict(evictions, false));
-        return response.whenComplete((answer, failure) -> {
+        return response.whenComplete((result, failure) -> {
                     if (failure != null) {
                         unsent.add(cache);
                     }
                     clearUnsent();
                 })
-                .thenAccept(answer -> onSent(evictions.size() == 1 ? evictions.get(0) : Eviction.ofAll(cache), answer));
+                .thenAccept(result -> onSent(evictions.size() == 1 ? evictions.get(0) : Eviction.ofAll(cache), result));
     }
 
-    private void onSent(Eviction eviction, CommandResult answer) {
+    private void onSent(Eviction eviction, CommandResult result) {
         sentCount.increment();
-        if (answer.outcome() != CommandResult.Outcome.DONE) {
+        if (result.outcome() != CommandResult.Outcome.DONE) {
             handOver(eviction);
         }
     }
@@ -170,10 +170,10 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
         List<String> caches = List.copyOf(unsent);
         caches.forEach(unsent::remove);
         List<Eviction> evictions = caches.stream().map(Eviction::ofAll).toList();
-        node.submit(new EvictionCommand.Evict(evictions, true)).whenComplete((answer, failure) -> {
+        node.submit(new EvictionCommand.Evict(evictions, true)).whenComplete((result, failure) -> {
             resending.set(false);
             if (failure == null) {
-                evictions.forEach(eviction -> onSent(eviction, answer));
+                evictions.forEach(eviction -> onSent(eviction, result));
                 clearUnsent();
             } else {
                 unsent.addAll(caches);
@@ -184,13 +184,13 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     /** This node has left the cluster, but still handles requests. */
     @SuppressWarnings("FutureReturnValueIgnored") // nothing else can be done for it
     private void handOver(Eviction eviction) {
-        ServicePort here = running.get().orElse(null);
-        if (here != null) {
+        ServicePort localNode = running.get().orElse(null);
+        if (localNode != null) {
             ByteBuffer payload = ByteBuffer.wrap(eviction.subject().getBytes(StandardCharsets.UTF_8));
             roster.members().stream()
                     .filter(member -> member.status() == MemberStatus.ALIVE)
                     .map(Member::node)
-                    .filter(node -> !here.isSelf(node))
+                    .filter(node -> !localNode.isSelf(node))
                     .limit(FORWARDERS)
                     .forEach(node -> messaging.send(node, ADDRESS, payload));
         }

@@ -207,9 +207,9 @@ final class Subscriber {
     }
 
     private synchronized boolean begin(Task begins) {
-        boolean mine = task == begins;
-        begins.begun |= mine;
-        return mine;
+        boolean isCurrent = task == begins;
+        begins.begun |= isCurrent;
+        return isCurrent;
     }
 
     private void drain() {

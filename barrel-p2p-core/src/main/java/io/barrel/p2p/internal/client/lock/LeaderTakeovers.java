@@ -96,7 +96,7 @@ final class LeaderTakeovers {
     }
 
     /** Forgets the names for which this node is no candidate any more. */
-    void review() {
+    void maintain() {
         names.keySet().removeIf(name -> !elections.has(name));
     }
 }

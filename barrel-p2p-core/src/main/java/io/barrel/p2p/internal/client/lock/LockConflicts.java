@@ -34,11 +34,11 @@ final class LockConflicts {
     /** This node asks for a lock. */
     void onUsed(String name) {
         used.computeIfAbsent(name, key -> new HashSet<>());
-        review(name);
+        check(name);
     }
 
     /** Checks the records of a name. */
-    void review(String name) {
+    void check(String name) {
         Set<Scope> notified = used.get(name);
         if (notified == null && table.get(name, context.scope()) == null) {
             return;

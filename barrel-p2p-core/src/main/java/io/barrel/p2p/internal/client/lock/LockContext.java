@@ -51,7 +51,7 @@ interface LockContext {
     void send(NodeId to, LockRequest request, Consumer<LockReply> reply);
 
     /** Replicates a record, and answers when it is on the disk of this node and of a neighbour, as far as they can write. */
-    void write(LockRecord record, Consumer<CommandResult> answer);
+    void write(LockRecord record, Consumer<CommandResult> callback);
 
     /** Calls {@link LockMachine#onTimer} after a delay in milliseconds. There is one timer: this replaces it. */
     void scheduleWakeup(long delayMillis);

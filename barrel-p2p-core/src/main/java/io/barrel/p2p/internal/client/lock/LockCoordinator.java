@@ -51,7 +51,7 @@ final class LockCoordinator {
     }
 
     /** Notes when a node has left or ceased to lead: its last claims and records may still be in flight. */
-    void review() {
+    void maintain() {
         GroupView election = context.election(ELECTION);
         Set<NodeId> present =
                 election.participants().stream().map(Participant::node).collect(Collectors.toUnmodifiableSet());
@@ -65,7 +65,7 @@ final class LockCoordinator {
 
     /** Whether this node is the coordinator, and the last updates of other nodes have had time to arrive. */
     boolean isSettledHere() {
-        review();
+        maintain();
         return candidacy != null
                 && candidacy.leadership().filter(Leadership::isHeld).isPresent()
                 && context.now() >= stableFrom;
@@ -76,7 +76,7 @@ final class LockCoordinator {
      * would look like a conflict of names.
      */
     boolean canServe(Scope sender) {
-        Scope own = context.scope();
-        return own.name().equals(sender.name()) && (own.name().isPresent() || !own.isOtherApplication(sender));
+        Scope localScope = context.scope();
+        return localScope.name().equals(sender.name()) && (localScope.name().isPresent() || !localScope.isOtherApplication(sender));
     }
 }

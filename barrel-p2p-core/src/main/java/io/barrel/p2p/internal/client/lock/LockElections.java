@@ -191,9 +191,9 @@ final class LockElections {
     }
 
     /** Notes who leads, and leaves the elections that nobody needs. */
-    void review(Predicate<String> isInUse) {
+    void maintain(Predicate<String> isInUse) {
         long now = context.now();
-        coordinator.review();
+        coordinator.maintain();
         for (Map.Entry<String, ElectionState> of : List.copyOf(names.entrySet())) {
             String name = of.getKey();
             ElectionState state = of.getValue();

@@ -36,7 +36,7 @@ final class LockMachine {
     private final LockConflicts conflicts;
 
     private long wakeAt = Long.MAX_VALUE;
-    private long reviewAt = Long.MIN_VALUE;
+    private long maintenanceAt = Long.MIN_VALUE;
     private long sweepAt = Long.MIN_VALUE;
 
     LockMachine(LockContext context, NameConflicts nameConflicts) {
@@ -91,7 +91,7 @@ final class LockMachine {
     void onReplicated(LockRecord record) {
         table.onReplicated(record);
         elections.standBy(record.name());
-        conflicts.review(record.name());
+        conflicts.check(record.name());
     }
 
     /** A request has come, from another node or from this one. */
@@ -118,18 +118,18 @@ final class LockMachine {
             table.sweep();
             table.names().forEach(elections::standBy);
         }
-        if (now >= reviewAt) {
-            reviewAt = now + PERIOD_MILLIS;
-            review();
+        if (now >= maintenanceAt) {
+            maintenanceAt = now + PERIOD_MILLIS;
+            maintain();
         }
         elections.advance();
         requests.advance();
     }
 
-    private void review() {
-        requests.review();
-        elections.review(requests.names()::contains);
-        takeovers.review();
+    private void maintain() {
+        requests.maintain();
+        elections.maintain(requests.names()::contains);
+        takeovers.maintain();
         for (String name : elections.names()) {
             arbiter.repair(name);
             requestRemainingTime(name);

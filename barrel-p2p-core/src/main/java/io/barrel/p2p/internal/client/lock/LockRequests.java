@@ -284,7 +284,7 @@ final class LockRequests {
     }
 
     /** Ends the leases whose time is over. */
-    void review() {
+    void maintain() {
         for (Lease lease : List.copyOf(held)) {
             if (remaining(lease) == 0 && !calls.containsKey(lease)) {
                 held.remove(lease);

@@ -107,13 +107,13 @@ final class RunningLocks implements LockContext {
     @Override
     public void send(NodeId to, LockRequest request, Consumer<LockReply> reply) {
         if (to.equals(self())) {
-            post(of -> of.onRequest(to, request, answer -> post(later -> reply.accept(answer))));
+            post(of -> of.onRequest(to, request, callback -> post(later -> reply.accept(callback))));
             return;
         }
         CompletionStage<LockReply> replied = services.messaging()
                 .request(to, Locks.ADDRESS, LockCodec.encode(request), REQUEST_TIMEOUT)
                 .thenApply(LockCodec::reply);
-        thenOnLoop(replied, (answer, failure) -> reply.accept(failure == null ? answer : replyForFailure(to, failure)));
+        thenOnLoop(replied, (callback, failure) -> reply.accept(failure == null ? callback : replyForFailure(to, failure)));
     }
 
     private static LockReply replyForFailure(NodeId from, Throwable failure) {
@@ -126,14 +126,14 @@ final class RunningLocks implements LockContext {
     }
 
     @Override
-    public void write(LockRecord record, Consumer<CommandResult> answer) {
+    public void write(LockRecord record, Consumer<CommandResult> callback) {
         ByteString key = LockCodec.key(record);
         long liveMillis = Math.max(1, record.expiresAt() - wallMillis());
         thenOnLoop(map.put(key, LockCodec.encode(record), liveMillis), (put, refusal) -> {
             if (refusal != null) {
-                answer.accept(CommandResult.refused(String.valueOf(refusal.getMessage())));
+                callback.accept(CommandResult.refused(String.valueOf(refusal.getMessage())));
             } else if (put.outcome() != CommandResult.Outcome.DONE) {
-                answer.accept(put);
+                callback.accept(put);
             } else {
                 CompletableFuture<Void> copied =
                         map.entry(key).map(this::copy).orElse(CompletableFuture.completedFuture(null));
@@ -142,7 +142,7 @@ final class RunningLocks implements LockContext {
                         // As for jobs, the work goes on. The store reports it in the log and in the health.
                         log.atDebug().setCause(failure).log("The record of lock {} is not on disk", record.name());
                     }
-                    answer.accept(CommandResult.DONE);
+                    callback.accept(CommandResult.DONE);
                 });
             }
         });

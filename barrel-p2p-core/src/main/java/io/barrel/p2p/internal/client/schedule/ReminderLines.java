@@ -173,8 +173,8 @@ public final class ReminderLines implements EntryFormat {
         if (!line.has(RETRY_AT)) {
             return first;
         }
-        OccurrenceState turn = new OccurrenceState(at, line.time(FOLLOWING), attempted, 0, 0);
-        return new JobState(declaration, first.previous(), turn, null, line.time(RETRY_AT), 0, null, null);
+        OccurrenceState occurrence = new OccurrenceState(at, line.time(FOLLOWING), attempted, 0, 0);
+        return new JobState(declaration, first.previous(), occurrence, null, line.time(RETRY_AT), 0, null, null);
     }
 
     private static TaskDefinition declaration(JsonLine line) {

@@ -138,30 +138,30 @@ public final class RemindersClient implements Reminders, Capability {
         ReminderNames.check(topic, name);
         JobState before = state(topic, name);
         String what = "cancel the reminder " + name;
-        boolean[] sure = {true};
+        boolean[] conclusive = {true};
         return change(
                         what,
                         topic,
-                        node -> pending.add(topic, name, JobState.CANCELLED, cancel(node, topic, name, sure)))
+                        node -> pending.add(topic, name, JobState.CANCELLED, cancel(node, topic, name, conclusive)))
                 .thenApply(answer -> {
                     if (answer.outcome() != CommandResult.Outcome.DONE) {
                         throw new IllegalStateException("This node could not " + what + "; see its log");
                     }
                     if (answer.equals(ReminderCommand.Cancel.UNKNOWN)) {
-                        return sure[0] ? Cancelled.NOT_FOUND : Cancelled.UNKNOWN;
+                        return conclusive[0] ? Cancelled.NOT_FOUND : Cancelled.UNKNOWN;
                     }
                     return before != null && before.runner() != null ? Cancelled.RUNNING : Cancelled.WAITING;
                 });
     }
 
     /** A cancellation that has to wait keeps the time of its call, so that what is scheduled meanwhile stays. */
-    private CompletableFuture<CommandResult> cancel(ClaimPort node, String topic, String name, boolean[] sure) {
+    private CompletableFuture<CommandResult> cancel(ClaimPort node, String topic, String name, boolean[] conclusive) {
         if (canAnswer(node, topic, name)) {
             return node.submit(new ReminderCommand.Cancel(topic, name));
         }
         long revision = HybridClock.timestamp(node.wallMillis()) - 1;
         return node.awaitSynchronized(SYNC_MILLIS).thenCompose(isSynchronized -> {
-            sure[0] = isSynchronized;
+            conclusive[0] = isSynchronized;
             return node.submit(new ReminderCommand.Cancel(topic, name, revision));
         });
     }
@@ -401,7 +401,7 @@ public final class RemindersClient implements Reminders, Capability {
             end(run, RunResult.REQUEUED);
             return;
         }
-        OccurrenceState occurrence = run.turn();
+        OccurrenceState occurrence = run.occurrence();
         activeRuns.begin(
                 jobs,
                 new ActiveRuns.Key(run.topic(), run.name()),
@@ -421,7 +421,7 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     private void end(TaskNotice.Run run, RunResult result) {
-        OccurrenceState occurrence = run.turn();
+        OccurrenceState occurrence = run.occurrence();
         submit(new ReminderCommand.Ended(
                 run.topic(), run.name(), occurrence.scheduledFor(), occurrence.attempt(), result));
     }

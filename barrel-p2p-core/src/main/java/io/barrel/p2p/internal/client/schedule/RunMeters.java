@@ -41,7 +41,7 @@ final class RunMeters {
                     kind,
                     Timer.builder(prefix + "run")
                             .description(description)
-                            .tag("outcome", kind.word())
+                            .tag("outcome", kind.label())
                             .register(registry));
         }
         Timer late = Timer.builder(prefix + "late")

@@ -319,21 +319,21 @@ public final class SchedulesClient implements Schedules, Capability {
             end(run, RunResult.REQUEUED);
             return;
         }
-        OccurrenceState turn = run.turn();
+        OccurrenceState occurrenceState = run.occurrence();
         activeRuns.begin(
                 to,
                 key(run.name()),
-                new Occurrence(run.name(), Instant.ofEpochMilli(turn.scheduledFor()), turn.attempt(), turn.missed()),
+                new Occurrence(run.name(), Instant.ofEpochMilli(occurrenceState.scheduledFor()), occurrenceState.attempt(), occurrenceState.missed()),
                 job.job(),
                 // Without a node, it has stopped in the meantime.
                 work -> running.get()
-                        .map(node -> meters.runs().measure(node, turn.scheduledFor(), turn.attempt(), work))
+                        .map(node -> meters.runs().measure(node, occurrenceState.scheduledFor(), occurrenceState.attempt(), work))
                         .orElse(RunResult.REQUEUED),
                 result -> end(run, result));
     }
 
     private void end(TaskNotice.Run run, RunResult result) {
-        OccurrenceState turn = run.turn();
-        submit(new ScheduleCommand.Ended(run.name(), turn.scheduledFor(), turn.attempt(), result));
+        OccurrenceState occurrenceState = run.occurrence();
+        submit(new ScheduleCommand.Ended(run.name(), occurrenceState.scheduledFor(), occurrenceState.attempt(), result));
     }
 }

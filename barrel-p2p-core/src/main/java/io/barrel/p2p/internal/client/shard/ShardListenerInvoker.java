@@ -81,15 +81,15 @@ final class ShardListenerInvoker {
             call.run();
             return true;
         } catch (RuntimeException | Error e) {
-            String word = method.name().toLowerCase(Locale.ROOT);
-            log.atLevel(shouldLog(word) ? Level.ERROR : Level.DEBUG)
+            String methodName = method.name().toLowerCase(Locale.ROOT);
+            log.atLevel(shouldLog(methodName) ? Level.ERROR : Level.DEBUG)
                     .setCause(e)
                     .addKeyValue("shards", name)
                     .addKeyValue("partition", partition)
                     .log(
                             "A listener to partition {} failed in {}, in the group {}. {}",
                             partition,
-                            word,
+                            methodName,
                             name,
                             switch (method) {
                                 case ACQUIRED -> "Nobody serves the partition until another attempt succeeds";

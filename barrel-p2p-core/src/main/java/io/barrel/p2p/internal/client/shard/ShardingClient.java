@@ -149,13 +149,13 @@ public final class ShardingClient implements Sharding, Capability {
                 owners.merge(holder.holder(), 1, Integer::sum);
             }
         }
-        JoinedGroup here = joined.get(name);
+        JoinedGroup joinedGroup = joined.get(name);
         return new ShardStatus(
                 name,
                 view.seats(),
                 owners,
                 conflicting,
-                here == null ? 0 : here.acquiring(),
-                here == null ? List.of() : here.failed());
+                joinedGroup == null ? 0 : joinedGroup.acquiring(),
+                joinedGroup == null ? List.of() : joinedGroup.failed());
     }
 }

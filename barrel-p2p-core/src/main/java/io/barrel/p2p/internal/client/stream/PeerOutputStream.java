@@ -16,14 +16,14 @@ import java.util.concurrent.CompletableFuture;
 final class PeerOutputStream extends OutputStream {
 
     /** The maximum bytes of one write, and the bytes in flight at which a write blocks. */
-    private static final int MOST = 256 << 10;
+    private static final int MAX_WRITE_BYTES = 256 << 10;
 
     /** The minimum bytes that a write counts for, so that not too many small ones are in flight. */
-    private static final int LEAST = 1 << 10;
+    private static final int MIN_WRITE_COST = 1 << 10;
 
     private final StreamChannel channel;
     private CompletableFuture<?> written = CompletableFuture.completedFuture(null);
-    private int underWay;
+    private int inFlight;
     private boolean closed;
 
     /** Whether a write was interrupted, so that bytes are missing. */
@@ -49,8 +49,8 @@ final class PeerOutputStream extends OutputStream {
         }
         int done = 0;
         try {
-            for (; done < length; done += MOST) {
-                send(ByteBuffer.wrap(content, offset + done, Math.min(MOST, length - done)));
+            for (; done < length; done += MAX_WRITE_BYTES) {
+                send(ByteBuffer.wrap(content, offset + done, Math.min(MAX_WRITE_BYTES, length - done)));
             }
         } finally {
             torn |= done > 0 && done < length;
@@ -58,13 +58,13 @@ final class PeerOutputStream extends OutputStream {
     }
 
     private void send(ByteBuffer content) throws IOException {
-        if (underWay >= MOST || written.isCompletedExceptionally()) {
+        if (inFlight >= MAX_WRITE_BYTES || written.isCompletedExceptionally()) {
             incomplete = true;
             StreamFutures.await(written);
             incomplete = false;
-            underWay = 0;
+            inFlight = 0;
         }
-        underWay += Math.max(LEAST, content.remaining());
+        inFlight += Math.max(MIN_WRITE_COST, content.remaining());
         written = channel.write(content);
     }
 

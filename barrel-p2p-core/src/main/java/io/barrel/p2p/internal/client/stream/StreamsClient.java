@@ -135,14 +135,14 @@ public final class StreamsClient implements Streams {
         if (reply == null) {
             throw new CompletionException(notOpened(parameters, failure));
         }
-        StreamOpenReply answer = StreamOpenCodec.decodeReply(reply);
-        if (answer.refusal() != null) {
-            String detail = answer.refusal() == StreamFailure.NO_HANDLER
+        StreamOpenReply decoded = StreamOpenCodec.decodeReply(reply);
+        if (decoded.refusal() != null) {
+            String detail = decoded.refusal() == StreamFailure.NO_HANDLER
                     ? "that node accepts no streams with this tag"
                     : "that node has too many streams, or stops: try again later, or elsewhere";
-            throw new CompletionException(failure(answer.refusal(), parameters, text(parameters, detail)));
+            throw new CompletionException(failure(decoded.refusal(), parameters, text(parameters, detail)));
         }
-        return answer;
+        return decoded;
     }
 
     private static StreamException notOpened(StreamParameters parameters, @Nullable Throwable thrown) {

@@ -68,8 +68,8 @@ public final class AddressMonitor {
 
     /** Begins. Any thread. */
     public void start() {
-        boolean hurry = selector.hasCandidate() || LocalAddresses.isLoopback(advertised());
-        loop.schedule(this::check, hurry && !local.isConfigured() ? SHORT_PERIOD : PERIOD);
+        boolean urgent = selector.hasCandidate() || LocalAddresses.isLoopback(advertised());
+        loop.schedule(this::check, urgent && !local.isConfigured() ? SHORT_PERIOD : PERIOD);
     }
 
     private String advertised() {

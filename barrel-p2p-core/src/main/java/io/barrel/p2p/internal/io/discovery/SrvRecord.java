@@ -31,13 +31,13 @@ record SrvRecord(int priority, int weight, int port, String target) {
     static List<SrvRecord> inOrder(List<SrvRecord> records, Random random) {
         // Sorting by an exponentially distributed key of rate `weight` draws without replacement in proportion to
         // weight.
-        List<Drawn> drawn = new ArrayList<>();
+        List<WeightedRecord> drawn = new ArrayList<>();
         for (SrvRecord record : records) {
-            drawn.add(new Drawn(record, -Math.log(1 - random.nextDouble()) / Math.max(record.weight, 0.01)));
+            drawn.add(new WeightedRecord(record, -Math.log(1 - random.nextDouble()) / Math.max(record.weight, 0.01)));
         }
-        drawn.sort(Comparator.comparingInt((Drawn entry) -> entry.record.priority)
+        drawn.sort(Comparator.comparingInt((WeightedRecord entry) -> entry.record.priority)
                 .thenComparingDouble(entry -> entry.key));
-        return drawn.stream().map(Drawn::record).toList();
+        return drawn.stream().map(WeightedRecord::record).toList();
     }
 
     /** The target without its final dot. */
@@ -61,5 +61,5 @@ record SrvRecord(int priority, int weight, int port, String target) {
         throw new MalformedInputException("not an SRV record: '" + ContactSpecParser.abbreviate(text) + "'");
     }
 
-    private record Drawn(SrvRecord record, double key) {}
+    private record WeightedRecord(SrvRecord record, double key) {}
 }

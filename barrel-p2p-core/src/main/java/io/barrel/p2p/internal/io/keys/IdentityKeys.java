@@ -109,16 +109,16 @@ final class IdentityKeys {
         if (active.succession().links().stream().noneMatch(link -> link.issuedAtMillis() > latest)) {
             return false;
         }
-        SuccessionChain dated = SuccessionChain.NONE;
+        SuccessionChain redated = SuccessionChain.NONE;
         for (SuccessionLink link : active.succession().links()) {
-            dated = dated.with(
+            redated = redated.with(
                     link.issuedAtMillis() <= latest
                             ? link
                             : SuccessionLink.sign(
-                                    node, identity(link.oldKey()), identity(link.newKey()), dated.issuedAt(now)));
+                                    node, identity(link.oldKey()), identity(link.newKey()), redated.issuedAt(now)));
         }
-        successionFile.write(dated);
-        current = new Current(active.after(dated), createdAt());
+        successionFile.write(redated);
+        current = new Current(active.after(redated), createdAt());
         return true;
     }
 

@@ -154,15 +154,15 @@ public final class KeyPairFiles {
     }
 
     private NodeStartException halfMissing(boolean privateExists) {
-        Path there = privateExists ? privatePath : publicPath;
+        Path existing = privateExists ? privatePath : publicPath;
         Path missing = privateExists ? publicPath : privatePath;
         return new NodeStartException(
                 Kind.KEY_PAIR_MISMATCH,
-                (privateExists ? "The private key " : "The public file ") + there + " exists, but its other half "
+                (privateExists ? "The private key " : "The public file ") + existing + " exists, but its other half "
                         + missing + " is missing.",
                 "Restore " + missing.getFileName() + " from " + backups.directory()
                         + " or your own backup; or, to start with a new pair" + " that peers do not know yet, move "
-                        + there.getFileName() + " away.",
+                        + existing.getFileName() + " away.",
                 null);
     }
 

@@ -18,8 +18,8 @@ public record DurableStates(SyncView maps, SyncView reminders) {
     }
 
     /** What the log calls the content of a replicated state. */
-    public static String noun(String part) {
-        return part.equals(MapsReplica.NAME) ? "maps" : "reminders and jobs";
+    public static String noun(String stateName) {
+        return stateName.equals(MapsReplica.NAME) ? "maps" : "reminders and jobs";
     }
 
     /** The phase of the one that is behind. */

@@ -26,7 +26,7 @@ public interface EntryStore {
      *     again
      * @throws StoreException if they cannot be written now
      */
-    boolean write(Collection<NodeOutput.Keep> changes);
+    boolean write(Collection<NodeOutput.Persist> changes);
 
     /**
      * Writes entries to a new file beside the store, which survives a power failure on return. The node never deletes
@@ -35,7 +35,7 @@ public interface EntryStore {
      * @return the file
      * @throws StoreException if it cannot be written now; then no file is left
      */
-    Path setAside(String part, List<ReplicaEntry> entries);
+    Path setAside(String stateName, List<ReplicaEntry> entries);
 
     /**
      * Writes a consistent copy of all that has been written, as a file in the format of {@link SqliteStore}, which

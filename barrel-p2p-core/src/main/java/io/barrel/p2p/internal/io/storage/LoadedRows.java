@@ -47,7 +47,7 @@ final class LoadedRows {
     private final Map<String, List<ReplicaEntry>> entries = new LinkedHashMap<>();
 
     /** The entries that won against another row of their key. */
-    private final List<NodeOutput.Keep> winners = new ArrayList<>();
+    private final List<NodeOutput.Persist> winners = new ArrayList<>();
 
     private boolean sorted;
     private boolean damaged;
@@ -64,14 +64,14 @@ final class LoadedRows {
         return new SQLException(problem, null, CORRUPT);
     }
 
-    void add(String part, ReplicaEntry entry) {
-        entries.computeIfAbsent(part, key -> new ArrayList<>()).add(entry);
+    void add(String stateName, ReplicaEntry entry) {
+        entries.computeIfAbsent(stateName, key -> new ArrayList<>()).add(entry);
         sorted = false;
     }
 
     /** Sorts the entries and removes duplicates. */
     private void sort() {
-        entries.forEach((part, of) -> {
+        entries.forEach((stateName, of) -> {
             of.sort(ORDER);
             int kept = 1;
             for (int i = 1; i < of.size(); i++) {
@@ -79,7 +79,7 @@ final class LoadedRows {
                 if (!of.get(i).key().equals(last.key())) {
                     of.set(kept++, of.get(i));
                 } else if (!damaged) {
-                    winners.add(new NodeOutput.Keep(part, last.key(), last));
+                    winners.add(new NodeOutput.Persist(stateName, last.key(), last));
                 }
             }
             of.subList(kept, of.size()).clear();
@@ -88,7 +88,7 @@ final class LoadedRows {
     }
 
     /** The changes that remove the second row of each key that has two, as after a downgrade. */
-    List<NodeOutput.Keep> repairs() {
+    List<NodeOutput.Persist> repairs() {
         entries();
         return winners;
     }

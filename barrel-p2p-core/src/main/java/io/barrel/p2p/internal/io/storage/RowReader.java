@@ -58,15 +58,15 @@ final class RowReader {
         try (Statement once = database.statement();
                 ResultSet row = once.executeQuery("SELECT part, key, version, value, hash FROM " + table + order)) {
             while (row.next()) {
-                String part = row.getString(1);
+                String stateName = row.getString(1);
                 ReplicaEntry entry = entry(row);
-                if (part == null || entry == null || row.getLong(5) != SqliteDatabase.hash(part, entry)) {
+                if (stateName == null || entry == null || row.getLong(5) != SqliteDatabase.hash(stateName, entry)) {
                     damaged = true;
                 } else if (entry.equals(until)) {
                     break;
                 } else {
                     last = entry;
-                    visitor.accept(part, table.equals(SqliteDatabase.ARCHIVE) ? entry.archived() : entry);
+                    visitor.accept(stateName, table.equals(SqliteDatabase.ARCHIVE) ? entry.archived() : entry);
                 }
             }
         } catch (SQLException e) {

@@ -59,7 +59,7 @@ final class SetAsideFiles {
     }
 
     /** Writes entries to a new file, which is never deleted; returns its name. */
-    Path entries(String software, Iterator<NodeOutput.Keep> entries) throws IOException, SQLException {
+    Path entries(String software, Iterator<NodeOutput.Persist> entries) throws IOException, SQLException {
         Path to = unused("set-aside-");
         StagedFile.write(files, to, StagedFile.store(software, entries));
         return to;
@@ -95,13 +95,13 @@ final class SetAsideFiles {
      * there are too many.
      */
     private Path rotate(String prefix) throws IOException {
-        List<Path> former = new ArrayList<>();
+        List<Path> previous = new ArrayList<>();
         try (DirectoryStream<Path> found =
                 Files.newDirectoryStream(file.toAbsolutePath().getParent(), prefix + "*.db")) {
-            found.forEach(former::add);
+            found.forEach(previous::add);
         }
-        Collections.sort(former);
-        for (Path old : former.subList(0, Math.max(0, former.size() - MAX_FILES + 1))) {
+        Collections.sort(previous);
+        for (Path old : previous.subList(0, Math.max(0, previous.size() - MAX_FILES + 1))) {
             for (String suffix : SUFFIXES) {
                 files.delete(SecureFiles.sibling(old, suffix));
             }

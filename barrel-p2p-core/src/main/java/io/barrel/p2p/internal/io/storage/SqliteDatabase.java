@@ -204,29 +204,29 @@ final class SqliteDatabase implements AutoCloseable {
         for (String statement : statements) {
             executeSql(statement);
         }
-        try (PreparedStatement note = connection.prepareStatement("INSERT INTO formats VALUES (?, ?)")) {
-            note.setInt(1, format);
-            note.setString(2, software);
-            note.executeUpdate();
+        try (PreparedStatement insertFormat = connection.prepareStatement("INSERT INTO formats VALUES (?, ?)")) {
+            insertFormat.setInt(1, format);
+            insertFormat.setString(2, software);
+            insertFormat.executeUpdate();
         }
         executeSql("PRAGMA user_version=" + format);
         connection.setAutoCommit(true);
     }
 
     /** Writes changes, all or none. Returns how many entries with a key there are more than before. */
-    int write(Iterator<NodeOutput.Keep> changes) throws SQLException {
+    int write(Iterator<NodeOutput.Persist> changes) throws SQLException {
         connection.setAutoCommit(false);
         executeSql(CREATE_ARCHIVE);
         int added = 0;
         try (Table active = new Table("entries");
                 Table archive = new Table(ARCHIVE)) {
             while (changes.hasNext()) {
-                NodeOutput.Keep change = changes.next();
+                NodeOutput.Persist change = changes.next();
                 ReplicaEntry entry = change.entry();
                 boolean archived = entry != null && entry.isArchived();
                 boolean wasInOther = (archived ? active : archive).delete(change);
                 boolean wasHere =
-                        entry == null ? active.delete(change) : (archived ? archive : active).put(change.part(), entry);
+                        entry == null ? active.delete(change) : (archived ? archive : active).put(change.stateName(), entry);
                 if (!change.key().isEmpty()) {
                     added += (entry == null ? 0 : 1) - (wasHere || wasInOther ? 1 : 0);
                 }
@@ -253,17 +253,17 @@ final class SqliteDatabase implements AutoCloseable {
         }
 
         /** Returns whether the key had a row. */
-        boolean put(String part, ReplicaEntry entry) throws SQLException {
-            if (execute(update, part, entry) > 0) {
+        boolean put(String stateName, ReplicaEntry entry) throws SQLException {
+            if (execute(update, stateName, entry) > 0) {
                 return true;
             }
-            execute(insert, part, entry);
+            execute(insert, stateName, entry);
             return false;
         }
 
         /** Returns whether the key had a row. */
-        boolean delete(NodeOutput.Keep change) throws SQLException {
-            delete.setString(1, change.part());
+        boolean delete(NodeOutput.Persist change) throws SQLException {
+            delete.setString(1, change.stateName());
             delete.setBytes(2, change.key().toByteArray());
             return delete.executeUpdate() > 0;
         }
@@ -276,19 +276,19 @@ final class SqliteDatabase implements AutoCloseable {
         }
     }
 
-    private static int execute(PreparedStatement statement, String part, ReplicaEntry entry) throws SQLException {
+    private static int execute(PreparedStatement statement, String stateName, ReplicaEntry entry) throws SQLException {
         ByteString value = entry.value();
         statement.setBytes(1, entry.version().toByteArray());
         statement.setBytes(2, value == null ? null : value.toByteArray());
-        statement.setLong(3, hash(part, entry));
-        statement.setString(4, part);
+        statement.setLong(3, hash(stateName, entry));
+        statement.setString(4, stateName);
         statement.setBytes(5, entry.key().toByteArray());
         return statement.executeUpdate();
     }
 
     /** The checksum of a row. */
-    static long hash(String part, ReplicaEntry entry) {
-        return entry.hash() ^ XXH3.hashBytesToLong(part.getBytes(StandardCharsets.UTF_8));
+    static long hash(String stateName, ReplicaEntry entry) {
+        return entry.hash() ^ XXH3.hashBytesToLong(stateName.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Reads everything that can be read. */

@@ -200,7 +200,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     /** Writes changes that the start does not depend on. */
-    private void tryToAdd(Iterator<NodeOutput.Keep> changes) {
+    private void tryToAdd(Iterator<NodeOutput.Persist> changes) {
         try {
             add(changes);
         } catch (SQLException | IOException e) {
@@ -210,7 +210,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     /** Opens the file before it counts, because the count begins at zero with a new file. */
-    private void add(Iterator<NodeOutput.Keep> changes) throws SQLException, IOException {
+    private void add(Iterator<NodeOutput.Persist> changes) throws SQLException, IOException {
         int more = open().write(changes);
         entries += more;
     }
@@ -276,7 +276,7 @@ public final class SqliteStore implements EntryStore {
     }
 
     @Override
-    public synchronized boolean write(Collection<NodeOutput.Keep> changes) {
+    public synchronized boolean write(Collection<NodeOutput.Persist> changes) {
         try {
             if (identity != null && !identity.equals(identity())) {
                 close();
@@ -309,10 +309,10 @@ public final class SqliteStore implements EntryStore {
     }
 
     @Override
-    public synchronized Path setAside(String part, List<ReplicaEntry> aside) {
+    public synchronized Path setAside(String stateName, List<ReplicaEntry> aside) {
         try {
             files.openDirectory(directory);
-            return setAside.entries(software, StoreFiles.changes(Map.of(part, aside), true));
+            return setAside.entries(software, StoreFiles.changes(Map.of(stateName, aside), true));
         } catch (SQLException e) {
             throw failure(e.getMessage(), e);
         } catch (IOException e) {

@@ -21,7 +21,7 @@ final class StagedFile {
     }
 
     /** A store with these entries. */
-    static Content store(String software, Iterator<NodeOutput.Keep> entries) {
+    static Content store(String software, Iterator<NodeOutput.Persist> entries) {
         return staged -> {
             try (SqliteDatabase database = SqliteDatabase.openStaged(staged)) {
                 database.create(software);

@@ -102,15 +102,15 @@ public final class StoreFiles {
     }
 
     /** The entries as changes, which are made one at a time. */
-    static Iterator<NodeOutput.Keep> changes(Map<String, List<ReplicaEntry>> byPart, boolean withNotes) {
-        Stream<NodeOutput.Keep> all = Stream.empty();
+    static Iterator<NodeOutput.Persist> changes(Map<String, List<ReplicaEntry>> byState, boolean withKeyless) {
+        Stream<NodeOutput.Persist> all = Stream.empty();
         // Not flatMap: its iterator buffers each inner stream.
-        for (Map.Entry<String, List<ReplicaEntry>> part : byPart.entrySet()) {
+        for (Map.Entry<String, List<ReplicaEntry>> state : byState.entrySet()) {
             all = Stream.concat(
                     all,
-                    part.getValue().stream()
-                            .filter(entry -> withNotes || !entry.key().isEmpty())
-                            .map(entry -> new NodeOutput.Keep(part.getKey(), entry.key(), entry)));
+                    state.getValue().stream()
+                            .filter(entry -> withKeyless || !entry.key().isEmpty())
+                            .map(entry -> new NodeOutput.Persist(state.getKey(), entry.key(), entry)));
         }
         return all.iterator();
     }

@@ -56,10 +56,10 @@ final class CookieProof {
 
     /** The peer has sent its proof. */
     void check(NodeId peer, byte[] mac) {
-        CookieExchange begun = requireExchange();
+        CookieExchange current = requireExchange();
         CookieExchange proved = client
-                ? begun.provedBy(Role.SERVER, mac, List.of(begun.cookie()))
-                : begun.provedBy(Role.CLIENT, mac, local.cookies().accepted());
+                ? current.provedBy(Role.SERVER, mac, List.of(current.cookie()))
+                : current.provedBy(Role.CLIENT, mac, local.cookies().accepted());
         if (proved == null) {
             throw new HandshakeException(
                     AuthFailure.COOKIE_MISMATCH,

@@ -406,9 +406,9 @@ final class HandshakeMachine implements Handshake {
         }
     }
 
-    private void requireWaitingFor(HandshakeState answered) {
-        if (state != answered) {
-            throw new IllegalStateException("an answer for " + answered + " came while waiting for " + state);
+    private void requireWaitingFor(HandshakeState expectedState) {
+        if (state != expectedState) {
+            throw new IllegalStateException("an answer for " + expectedState + " came while waiting for " + state);
         }
     }
 

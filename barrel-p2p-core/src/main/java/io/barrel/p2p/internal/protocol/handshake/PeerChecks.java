@@ -227,10 +227,10 @@ record PeerChecks(LocalAuthContext local) {
 
     /** The peer asks for a signature that this node has waived. */
     HandshakeException wantsSignature(NodeId node) {
-        String why = local.config().enabled() ? "lists it in auth.cookie-only-nodes" : "has auth.enabled=false";
+        String reason = local.config().enabled() ? "lists it in auth.cookie-only-nodes" : "has auth.enabled=false";
         return new HandshakeException(
                 AuthFailure.AUTH_MODE_MISMATCH,
-                node + " requires an Ed25519 signature, and this node " + why + ": both ends must agree");
+                node + " requires an Ed25519 signature, and this node " + reason + ": both ends must agree");
     }
 
     /** The peer waives the signature that this node wants. */

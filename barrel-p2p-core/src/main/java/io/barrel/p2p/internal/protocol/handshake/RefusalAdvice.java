@@ -11,10 +11,10 @@ final class RefusalAdvice {
     private RefusalAdvice() {}
 
     /** One sentence for that word, which may be of a later version. */
-    static String of(String word) {
-        AuthFailure reason = AuthFailure.ofWord(word);
-        String advice = reason.word().equals(word) ? advice(reason) : "for a reason that this version does not know";
-        return "it refuses this node, " + advice + " (" + word + ")";
+    static String of(String reasonCode) {
+        AuthFailure reason = AuthFailure.ofWord(reasonCode);
+        String advice = reason.word().equals(reasonCode) ? advice(reason) : "for a reason that this version does not know";
+        return "it refuses this node, " + advice + " (" + reasonCode + ")";
     }
 
     private static String advice(AuthFailure reason) {

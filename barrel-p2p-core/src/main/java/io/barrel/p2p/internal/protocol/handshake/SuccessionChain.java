@@ -91,9 +91,9 @@ public record SuccessionChain(List<SuccessionLink> links) {
         for (int begin = links.size() - 1; begin >= 0; begin--) {
             if (links.get(begin).oldKey().equals(from)) {
                 List<SuccessionLink> path = links.subList(begin, links.size());
-                boolean good = path.get(0).issuedAtMillis() > afterMillis
+                boolean valid = path.get(0).issuedAtMillis() > afterMillis
                         && path.stream().allMatch(link -> link.isSigned(node));
-                return good ? Optional.of(path) : Optional.empty();
+                return valid ? Optional.of(path) : Optional.empty();
             }
         }
         return Optional.empty();

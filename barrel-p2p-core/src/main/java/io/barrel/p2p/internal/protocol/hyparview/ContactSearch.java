@@ -34,7 +34,7 @@ final class ContactSearch {
     private boolean searching;
     private boolean joined;
     private int attempts;
-    private long beganAt;
+    private long startedAt;
     private long nextAt;
     private long unknownContactBackoff;
     private long nextUnknownContactAt;
@@ -46,7 +46,7 @@ final class ContactSearch {
     void begin(long now) {
         if (!searching) {
             searching = true;
-            beganAt = now;
+            startedAt = now;
             context.effects().emit(new MembershipOutput.SeekContact());
         }
     }
@@ -86,7 +86,7 @@ final class ContactSearch {
                     MAX_BACKOFF_HEAL_PERIODS * context.config().healPeriod().toMillis();
             unknownContactBackoff = Math.min(2 * unknownContactBackoff, longest);
             nextUnknownContactAt = now + context.jittered(unknownContactBackoff);
-            context.effects().emit(new MembershipOutput.SeekStranger());
+            context.effects().emit(new MembershipOutput.SeekUnknownContact());
         }
         if (searching || now < nextAt) {
             return;
@@ -110,7 +110,7 @@ final class ContactSearch {
             return;
         }
         long exponential = Math.min(DEFAULT_MAX_BACKOFF_MILLIS, baseMillis() << Math.min(attempts, 20));
-        long min = Math.max(baseMillis(), now - beganAt);
+        long min = Math.max(baseMillis(), now - startedAt);
         nextAt = now + context.jittered(Math.min(MAX_BACKOFF_MILLIS * 4 / 5, Math.max(exponential, min)));
         attempts++;
     }

@@ -13,7 +13,7 @@ public sealed interface MembershipOutput extends ProtocolOutput {
      * Search for a contact that the machine does not {@link HyParView#knows know}; ends in
      * {@link MembershipInput.ContactReached}, or without an input if there is none.
      */
-    record SeekStranger() implements MembershipOutput {}
+    record SeekUnknownContact() implements MembershipOutput {}
 
     /**
      * Publish an event. The views have changed already.

@@ -254,14 +254,14 @@ final class PassiveView {
         if (now - oldest.lastSeen >= config.passiveMaxAge().toMillis()) {
             return oldest;
         }
-        Entry given = null;
+        Entry preferred = null;
         for (NodeId node : evictFirst) {
             Entry entry = byNode.get(node);
-            if (entry != null && (given == null || entry.index < given.index)) {
-                given = entry;
+            if (entry != null && (preferred == null || entry.index < preferred.index)) {
+                preferred = entry;
             }
         }
-        return given != null ? given : entries.get(random.nextInt(entries.size()));
+        return preferred != null ? preferred : entries.get(random.nextInt(entries.size()));
     }
 
     void remove(NodeId node) {

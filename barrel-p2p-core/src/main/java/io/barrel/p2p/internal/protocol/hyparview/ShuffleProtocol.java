@@ -99,9 +99,9 @@ final class ShuffleProtocol {
      */
     boolean onShuffle(NodeId from, Shuffle shuffle, long now) {
         List<NodeId> path = shuffle.path();
-        NodeId here = context.self();
+        NodeId self = context.self();
         if (path.isEmpty()
-                || path.contains(here)
+                || path.contains(self)
                 || !path.get(0).equals(shuffle.origin().node())
                 || !path.get(path.size() - 1).equals(from)) {
             return false;
@@ -113,7 +113,7 @@ final class ShuffleProtocol {
             sendReply(from, shuffle, now);
         } else {
             List<NodeId> longer = new ArrayList<>(path);
-            longer.add(here);
+            longer.add(self);
             context.send(
                     next.node(),
                     new Shuffle(next.edge(), shuffle.origin(), left, shuffle.shuffleId(), longer, shuffle.sample()));

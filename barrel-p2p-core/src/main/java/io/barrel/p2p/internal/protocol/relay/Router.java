@@ -104,8 +104,8 @@ final class Router {
             find(find.target());
         } else if (input instanceof RouterInput.RequestReceived asked) {
             onRequest(asked.from(), asked.request());
-        } else if (input instanceof RouterInput.ReplyReceived answered) {
-            onReply(answered.from(), answered.reply());
+        } else if (input instanceof RouterInput.ReplyReceived reply) {
+            onReply(reply.from(), reply.reply());
         } else if (input instanceof RouterInput.Connected connected) {
             onConnected(connected.node(), connected.linked());
         } else if (input instanceof RouterInput.Broken broken) {

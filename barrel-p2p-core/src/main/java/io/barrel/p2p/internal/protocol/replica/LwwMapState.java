@@ -19,7 +19,7 @@ public final class LwwMapState extends LwwState {
             NodeId self,
             HybridClock clock,
             RandomGenerator random,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         super(PREFIX + name, config, self, clock, random, effects);
     }
 

@@ -16,7 +16,7 @@ public abstract class LwwState implements ReplicatedState {
 
     private final String name;
     private final LwwMap map;
-    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
 
     /**
      * Creates an empty state. Its name includes the reserved prefix; the other parameters are those of {@link LwwMap}.
@@ -27,7 +27,7 @@ public abstract class LwwState implements ReplicatedState {
             NodeId self,
             HybridClock clock,
             RandomGenerator random,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         this.name = name;
         this.map = new LwwMap(config, self, clock, random, effects.nested(this::apply));
         this.effects = effects;
@@ -40,7 +40,7 @@ public abstract class LwwState implements ReplicatedState {
             StatePorts ports,
             SyncPorts sync,
             LwwRules rules,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         this.name = name;
         this.map = new LwwMap(config, ports, sync, rules, effects.nested(this::apply));
         this.effects = effects;
@@ -105,7 +105,7 @@ public abstract class LwwState implements ReplicatedState {
 
     /** Publishes an event to the application. */
     protected final void emit(NodeEvent event) {
-        effects.emit(new PartOutput.Emit(event));
+        effects.emit(new StateOutput.Emit(event));
     }
 
     /** The entries; not to be changed. */
@@ -128,7 +128,7 @@ public abstract class LwwState implements ReplicatedState {
         if (input instanceof ReplicaInput of) {
             map.handle(of, now);
         } else if (input instanceof StateInput.Execute execute) {
-            effects.emit(new PartOutput.Answered(execute.command(), apply(execute.command(), now)));
+            effects.emit(new StateOutput.CommandCompleted(execute.command(), apply(execute.command(), now)));
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
             if (reincarnated.clockSetBack()) {
                 map.rewriteFutureTimestamps(now);
@@ -149,10 +149,10 @@ public abstract class LwwState implements ReplicatedState {
     private void apply(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Broadcast broadcast) {
             broadcast(broadcast);
-        } else if (output instanceof PartOutput of) {
+        } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + name, refused.refusal()));
+            effects.emit(new StateOutput.Refused(refused.from(), "an entry of " + name, refused.refusal()));
         } else if (output instanceof ReplicaOutput.Changed changed) {
             onChanged(changed.before(), changed.after());
         } else {

@@ -25,7 +25,7 @@ public abstract class OwnedState implements ReplicatedState {
 
     private final String name;
     private final StatePorts ports;
-    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final Incarnations incarnations;
     private final Replica replica;
     private final MemoizedFunction<ReplicaEntry, OwnedEntry> decoded = new MemoizedFunction<>(OwnedEntry::decode);
@@ -43,7 +43,7 @@ public abstract class OwnedState implements ReplicatedState {
             String name,
             ReplicaConfig config,
             StatePorts ports,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         this.name = name;
         this.ports = ports;
         this.effects = effects;
@@ -116,13 +116,13 @@ public abstract class OwnedState implements ReplicatedState {
     }
 
     /** Emits an output. */
-    protected final void output(PartOutput output) {
+    protected final void output(StateOutput output) {
         effects.emit(output);
     }
 
     /** Publishes an event to the application. */
     protected final void emit(NodeEvent event) {
-        output(new PartOutput.Emit(event));
+        output(new StateOutput.Emit(event));
     }
 
     /**
@@ -170,7 +170,7 @@ public abstract class OwnedState implements ReplicatedState {
         } else if (input instanceof ReplicaInput of) {
             replica.handle(of, now);
         } else if (input instanceof StateInput.Execute execute) {
-            effects.emit(new PartOutput.Answered(execute.command(), apply(execute.command())));
+            effects.emit(new StateOutput.CommandCompleted(execute.command(), apply(execute.command())));
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
             incarnations.setLocal(reincarnated.incarnation());
             List.copyOf(localEntries.values()).forEach(this::republish);
@@ -209,7 +209,7 @@ public abstract class OwnedState implements ReplicatedState {
     }
 
     private void refuse(NodeId from, String what, Refusal refusal) {
-        effects.emit(new PartOutput.Refused(from, what, refusal));
+        effects.emit(new StateOutput.Refused(from, what, refusal));
     }
 
     private void apply(ReplicaOutput output) {
@@ -217,7 +217,7 @@ public abstract class OwnedState implements ReplicatedState {
             onReplaced(changed.before(), changed.after());
         } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
             broadcast.entries().forEach(broadcasts::add);
-        } else if (output instanceof PartOutput of) {
+        } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
             refuse(refused.from(), "an entry of " + name, refused.refusal());
@@ -248,7 +248,7 @@ public abstract class OwnedState implements ReplicatedState {
     private void refute(OwnedEntry remote) {
         ports.clock().observe(remote.timestamp());
         if (remote.incarnation() > incarnations.local()) {
-            effects.emit(new PartOutput.KnownLater(remote.incarnation()));
+            effects.emit(new StateOutput.LaterIncarnationSeen(remote.incarnation()));
             return;
         }
         OwnedEntry local = localEntries.get(remote.name());

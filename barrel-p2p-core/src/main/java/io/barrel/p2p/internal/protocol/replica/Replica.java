@@ -101,8 +101,8 @@ public final class Replica {
             antiEntropy.receive(received.from(), received.message(), received.state(), now);
         } else if (input instanceof ReplicaInput.NeighborUp up) {
             antiEntropy.onNeighborUp(up.peer(), now);
-        } else if (input instanceof ReplicaInput.SyncWith consult) {
-            antiEntropy.syncWith(consult.peer(), now);
+        } else if (input instanceof ReplicaInput.SyncWith syncWith) {
+            antiEntropy.syncWith(syncWith.peer(), now);
         } else if (input instanceof ReplicaInput.NeighborDown down) {
             antiEntropy.onNeighborDown(down.peer(), now);
         } else if (input instanceof ReplicaInput.TimerFired fired) {

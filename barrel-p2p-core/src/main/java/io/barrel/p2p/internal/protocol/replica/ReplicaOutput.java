@@ -11,7 +11,7 @@ public sealed interface ReplicaOutput extends ProtocolOutput
         permits ReplicaOutput.Broadcast, ReplicaOutput.Changed, ReplicaOutput.Keep, ReplicaOutput.Refused, SyncOutput {
 
     /** Broadcast entries that were written on this node. */
-    record Broadcast(List<ReplicaEntry> entries) implements ReplicaOutput, PartOutput {}
+    record Broadcast(List<ReplicaEntry> entries) implements ReplicaOutput, StateOutput {}
 
     /**
      * An entry was replaced. The replica has changed already.
@@ -29,7 +29,7 @@ public sealed interface ReplicaOutput extends ProtocolOutput
      * @param deferrable whether it is only cleanup, so that later changes may be written first, and it may be lost
      */
     record Keep(ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
-            implements ReplicaOutput, PartOutput {
+            implements ReplicaOutput, StateOutput {
 
         /** A change of an entry that may be on disk. */
         public Keep(ByteString key, @Nullable ReplicaEntry entry) {

@@ -84,11 +84,11 @@ public interface ReplicaPolicy {
         /** More arrived at once than can be checked. It comes again by anti-entropy. */
         BUSY;
 
-        private final String word = name().toLowerCase(Locale.ROOT);
+        private final String label = name().toLowerCase(Locale.ROOT);
 
         /** The word used in logs and metrics, such as {@code clock_skew}. */
-        public String word() {
-            return word;
+        public String label() {
+            return label;
         }
     }
 }

@@ -20,7 +20,7 @@ public sealed interface StateInput
                 StateInput.Leaving,
                 StateInput.KeepTombstones {
 
-    /** A command to apply. Leads to one {@link PartOutput.Answered}, before the call returns. */
+    /** A command to apply. Leads to one {@link StateOutput.CommandCompleted}, before the call returns. */
     record Execute(StateCommand command) implements StateInput {}
 
     /** The state of a member has changed: it is alive, suspected, gone, or no longer revoked. */
@@ -39,7 +39,7 @@ public sealed interface StateInput
     /** A notice from another replicated state of this node. */
     record Notified(StateNotice notice) implements StateInput {}
 
-    /** The time of {@link PartOutput.Wake} has come. */
+    /** The time of {@link StateOutput.ScheduleWakeUp} has come. */
     record WakeUp() implements StateInput {}
 
     /** This node is about to leave the cluster; what is broadcast now still reaches others. */

@@ -4,7 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 
 /** An action that a durable replica asks for. */
-public sealed interface SyncOutput extends ReplicaOutput, PartOutput {
+public sealed interface SyncOutput extends ReplicaOutput, StateOutput {
 
     /** Dial the contacts that are not known to be members. Leads to a neighbour, or to {@link SyncInput.ContactsTried}. */
     record TryContacts() implements SyncOutput {}

@@ -109,7 +109,7 @@ final class ClientSide {
         }
         conversation.sendWindow.onAck(frame.received(), frame.consumed(), this::onAcked);
         if (frame.consumed() < frame.request() - 1 && frame.failure() != MessagingFailure.NO_HANDLER) {
-            conversation.sendWindow.onAnsweredOutOfOrder(frame.request());
+            conversation.sendWindow.onRepliedOutOfOrder(frame.request());
         }
         if (frame.kind() == Kind.AGAIN) {
             conversation.sendWindow.scheduleRetransmit();

@@ -39,7 +39,7 @@ public final class Delivery {
     private boolean memoryReserved;
     private boolean rejected;
     private boolean ordered = true;
-    private volatile boolean begun;
+    private volatile boolean started;
     private boolean consumed;
     private boolean settled;
     private boolean awaitedByHandler;
@@ -209,12 +209,12 @@ public final class Delivery {
         return conversation.ordering.end(this);
     }
 
-    boolean isBegun() {
-        return begun;
+    boolean isStarted() {
+        return started;
     }
 
-    void setBegun(boolean now) {
-        begun = now;
+    void setStarted(boolean now) {
+        started = now;
     }
 
     /** Messages with an equal key are handled one after the other. */

@@ -20,10 +20,10 @@ public sealed interface ExchangeOutput extends ProtocolOutput {
      *
      * @param first whether it was not passed on before
      */
-    record DeliverBeside(Delivery delivery, boolean first) implements ExchangeOutput {}
+    record DeliverOutOfOrder(Delivery delivery, boolean first) implements ExchangeOutput {}
 
     /**
-     * As {@link DeliverBeside}, for a message that must not be handled; answered by {@code Failed} with the given reasons, and {@code Taken}.
+     * As {@link DeliverOutOfOrder}, for a message that must not be handled; answered by {@code Failed} with the given reasons, and {@code Taken}.
      */
     record Refuse(Delivery delivery, MessagingFailure failure, String detail, String error, boolean first)
             implements ExchangeOutput {}

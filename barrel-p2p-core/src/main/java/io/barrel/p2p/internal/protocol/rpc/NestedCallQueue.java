@@ -52,7 +52,7 @@ final class NestedCallQueue {
     /** Begins the next message that may be handled out of order now, and returns it; null if there is none. */
     @Nullable
     Delivery next() {
-        while (!ready.isEmpty() && ready.element().isBegun()) {
+        while (!ready.isEmpty() && ready.element().isStarted()) {
             ready.remove();
         }
         return !ready.isEmpty() && ordering.beginOutOfOrder(ready.element()) ? ready.remove() : null;

@@ -24,18 +24,18 @@ final class OrderingGate {
 
     /** Begins the next message in order, unless messages are still being handled out of order. */
     synchronized Delivery.BeginResult begin(Delivery next) {
-        if (next.isBegun()) {
+        if (next.isStarted()) {
             return Delivery.BeginResult.ALREADY_BEGUN;
         }
         if (!next.isOrdered()) {
-            next.setBegun(true);
+            next.setStarted(true);
             return Delivery.BeginResult.NOW;
         }
         if (!outOfOrder.isEmpty()) {
             orderedBlocked = true;
             return Delivery.BeginResult.NOT_YET;
         }
-        next.setBegun(true);
+        next.setStarted(true);
         current = next;
         return Delivery.BeginResult.NOW;
     }
@@ -59,27 +59,27 @@ final class OrderingGate {
     synchronized void pause(Delivery batch) {
         batch.clearCurrent();
         current = null;
-        batch.setBegun(false);
+        batch.setStarted(false);
     }
 
     /** Begins a message that other handlers wait for. On the loop, which knows which handlers wait. */
     synchronized boolean beginOutOfOrder(Delivery next) {
         boolean blocked = current != null || !outOfOrder.isEmpty();
         if (!blocked
-                || next.isBegun()
+                || next.isStarted()
                 || (current != null && !current.isAwaitingReply())
                 || !outOfOrder.stream().allMatch(Delivery::isAwaitingReply)) {
             return false;
         }
-        next.setBegun(true);
+        next.setStarted(true);
         outOfOrder.add(next);
         return true;
     }
 
     /** A message that no handler will get. */
     synchronized boolean abandon(Delivery next) {
-        boolean first = !next.isBegun();
-        next.setBegun(true);
+        boolean first = !next.isStarted();
+        next.setStarted(true);
         return first;
     }
 

@@ -28,7 +28,7 @@ final class OutboundMessage {
     private int bytes;
     long number;
     long behind;
-    boolean answered;
+    boolean replied;
 
     OutboundMessage(
             Kind kind,

@@ -47,7 +47,7 @@ final class SendWindow {
     private long inFlightBytes;
 
     /** How many sent messages are answered, but come after others that are not finished. */
-    private int answered;
+    private int repliedOutOfOrder;
 
     private long lastNumber;
 
@@ -155,8 +155,8 @@ final class SendWindow {
         }
         while (!inFlight.isEmpty() && inFlight.peek().number <= consumedTo) {
             OutboundMessage done = inFlight.remove();
-            if (done.answered) {
-                answered--;
+            if (done.replied) {
+                repliedOutOfOrder--;
             } else {
                 inFlightBytes -= done.bytes();
             }
@@ -164,21 +164,21 @@ final class SendWindow {
     }
 
     /** The peer has answered a request out of order, so that it has finished it before earlier ones. */
-    void onAnsweredOutOfOrder(long request) {
+    void onRepliedOutOfOrder(long request) {
         for (Iterator<OutboundMessage> latest = inFlight.descendingIterator(); latest.hasNext(); ) {
             OutboundMessage item = latest.next();
             if (item.number <= request) {
-                if (item.number == request && !item.answered) {
-                    item.answered = true;
+                if (item.number == request && !item.replied) {
+                    item.replied = true;
                     inFlightBytes -= item.bytes();
-                    answered++;
+                    repliedOutOfOrder++;
                 }
                 break;
             }
         }
-        if (answered > COMPACTION_THRESHOLD && answered > inFlight.size() / 2) {
-            inFlight.removeIf(item -> item.answered);
-            answered = 0;
+        if (repliedOutOfOrder > COMPACTION_THRESHOLD && repliedOutOfOrder > inFlight.size() / 2) {
+            inFlight.removeIf(item -> item.replied);
+            repliedOutOfOrder = 0;
         }
     }
 
@@ -190,7 +190,7 @@ final class SendWindow {
         retransmitQueue.clear();
         unackedCasts = 0;
         inFlightBytes = 0;
-        answered = 0;
+        repliedOutOfOrder = 0;
         lastNumber = 0;
     }
 

@@ -168,7 +168,7 @@ final class ServerSide {
                                 + " handlers wait for the answer, each for the next: they ask each other in a circle",
                         RemoteErrorException.ENDLESS,
                         first)
-                : new ExchangeOutput.DeliverBeside(next, first);
+                : new ExchangeOutput.DeliverOutOfOrder(next, first);
     }
 
     private static void markConsumed(Conversation conversation, Delivery delivery) {
@@ -202,8 +202,8 @@ final class ServerSide {
      */
     private boolean failAbandoned(Delivery delivery) {
         Conversation conversation = delivery.owner();
-        boolean unanswered = conversation.inboundRequests.remove(delivery.number()) != null;
-        if (unanswered) {
+        boolean replyPending = conversation.inboundRequests.remove(delivery.number()) != null;
+        if (replyPending) {
             enqueue(
                     conversation,
                     Kind.FAILURE,
@@ -213,7 +213,7 @@ final class ServerSide {
                     "nobody waits for the reply",
                     "");
         }
-        return unanswered;
+        return replyPending;
     }
 
     void reply(Delivery delivery, ByteBuffer payload) {

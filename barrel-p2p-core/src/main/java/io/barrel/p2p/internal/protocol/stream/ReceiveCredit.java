@@ -29,7 +29,7 @@ final class ReceiveCredit {
     private long grantedAt;
     private long limitBeforeGrant;
 
-    private long begunAt;
+    private long startedAt;
     private long arrivedBefore;
 
     /** Whether the peer could have sent more in this period. */
@@ -73,7 +73,7 @@ final class ReceiveCredit {
     }
 
     private void begin(long arrived, long now) {
-        begunAt = now;
+        startedAt = now;
         arrivedBefore = arrived;
         limited = false;
         applicationLimited = false;
@@ -87,7 +87,7 @@ final class ReceiveCredit {
      * @param waits whether that is because the application has not read enough
      */
     void onArrived(long arrived, boolean more, boolean waits, long now) {
-        long time = now - begunAt;
+        long time = now - startedAt;
         if (minRtt < UNKNOWN && time > IDLE_PERIODS * Math.max(PERIOD_MICROS, minRtt)) {
             bytes = min;
             minRtt = UNKNOWN;

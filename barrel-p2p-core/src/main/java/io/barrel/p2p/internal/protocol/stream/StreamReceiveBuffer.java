@@ -137,11 +137,11 @@ final class StreamReceiveBuffer {
 
     /** Whether a window update must be sent now. */
     boolean isAckDue() {
-        int part = Math.max(1, Math.min(window, credit.bytes()) / ACKS_PER_WINDOW);
+        int ackThreshold = Math.max(1, Math.min(window, credit.bytes()) / ACKS_PER_WINDOW);
         return ackDue
                 || ackPendingFrames >= MAX_ACK_PENDING_FRAMES
-                || limit() - ackSentLimit >= part
-                || bytes - ackSentArrived >= part
+                || limit() - ackSentLimit >= ackThreshold
+                || bytes - ackSentArrived >= ackThreshold
                 || (ended && ackSentArrived < arrived())
                 || (endConsumed && ackSentRead < read());
     }

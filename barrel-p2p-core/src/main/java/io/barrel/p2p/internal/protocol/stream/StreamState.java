@@ -31,7 +31,7 @@ public final class StreamState {
     private final BufferBudget budget;
     private final StreamSendBuffer out;
     private final StreamReceiveBuffer in;
-    private final long begunAt;
+    private final long startedAt;
     private long lastActiveAt;
     private long lastAckAt;
     private boolean accepted;
@@ -47,7 +47,7 @@ public final class StreamState {
         this.budget = budget;
         this.out = new StreamSendBuffer(budget);
         this.in = new StreamReceiveBuffer(budget);
-        this.begunAt = now;
+        this.startedAt = now;
         this.lastActiveAt = now;
         this.lastAckAt = now;
         this.accepted = !parameters.key().opener();
@@ -211,7 +211,7 @@ public final class StreamState {
         }
         if (TimeUnit.MICROSECONDS.toMillis(now - lastActiveAt) >= parameters.idleMillis()) {
             fail(StreamFailure.IDLE, 0);
-        } else if (TimeUnit.MICROSECONDS.toMillis(now - begunAt) >= parameters.lifetimeMillis()) {
+        } else if (TimeUnit.MICROSECONDS.toMillis(now - startedAt) >= parameters.lifetimeMillis()) {
             fail(StreamFailure.EXPIRED, 0);
         } else if (closed && in.hasBytes() && now - lastActiveAt >= LINGER_MICROS) {
             // The peer may be blocked in a write, or have closed the stream too.

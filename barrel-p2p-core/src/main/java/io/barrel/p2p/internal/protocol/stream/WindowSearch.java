@@ -33,7 +33,7 @@ final class WindowSearch {
     private double best;
     private long foundAt;
 
-    private long begunAt;
+    private long startedAt;
     private long arrivedBefore;
 
     /** How far the search is. */
@@ -60,7 +60,7 @@ final class WindowSearch {
 
     /** Measures from now on, because the path was not the limit until now. */
     void begin(long arrived, long now) {
-        begunAt = now;
+        startedAt = now;
         arrivedBefore = arrived;
     }
 
@@ -72,7 +72,7 @@ final class WindowSearch {
      * @param roundTrip the shortest one
      */
     void onArrived(long arrived, int window, long roundTrip, long now) {
-        long time = now - begunAt;
+        long time = now - startedAt;
         if (time >= Math.max(MIN_SAMPLE_MICROS, ROUND_TRIPS * roundTrip)) {
             double throughput = (arrived - arrivedBefore) / (double) time;
             begin(arrived, now);

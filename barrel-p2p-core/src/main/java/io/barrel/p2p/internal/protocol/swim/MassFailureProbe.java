@@ -42,7 +42,7 @@ final class MassFailureProbe {
     private final Deque<Long> losses = new ArrayDeque<>();
     private final Set<NodeId> dialled = new HashSet<>();
     private final Set<NodeId> pending = new HashSet<>();
-    private long begunAt = -MIN_INTERVAL_MILLIS;
+    private long startedAt = -MIN_INTERVAL_MILLIS;
     private boolean due;
     private int waveSize;
     private int responses;
@@ -59,7 +59,7 @@ final class MassFailureProbe {
         losses.removeIf(lostAt -> now - lostAt > LOSS_WINDOW_MILLIS);
         if (losses.size() >= LOSS_THRESHOLD && !due) {
             due = true;
-            schedule(Math.max(0, begunAt + MIN_INTERVAL_MILLIS - now));
+            schedule(Math.max(0, startedAt + MIN_INTERVAL_MILLIS - now));
         }
     }
 
@@ -82,7 +82,7 @@ final class MassFailureProbe {
 
     private void begin(long now) {
         due = false;
-        begunAt = now;
+        startedAt = now;
         losses.clear();
         dialled.clear();
         pending.clear();

@@ -16,13 +16,13 @@ public sealed interface RosterOutput extends ProtocolOutput {
      * Dial a member. Ends in {@link RosterInput.ProbeEnded}, never before this call returns.
      *
      * @param peer the member
-     * @param lasting whether to keep the link, because it will be needed; else it is closed once the member has
+     * @param keepLink whether to keep the link, because it will be needed; else it is closed once the member has
      *     authenticated
      */
-    record Probe(Peer peer, boolean lasting) implements RosterOutput {}
+    record Probe(Peer peer, boolean keepLink) implements RosterOutput {}
 
     /** A member was reached, and may become a neighbour. */
-    record Met(Peer peer) implements RosterOutput {}
+    record MemberReached(Peer peer) implements RosterOutput {}
 
     /** A member is gone but may come back: dial it now and then. */
     record Remember(Peer peer) implements RosterOutput {}

@@ -292,7 +292,7 @@ public final class RosterReplica {
             suspicionProtocol.onReached(node, now);
             if (partOfWave) {
                 store.handle(new ReplicaInput.SyncWith(node), now);
-                effects.emit(new RosterOutput.Met(new Peer(node, member.address())));
+                effects.emit(new RosterOutput.MemberReached(new Peer(node, member.address())));
             }
         } else if (localHealth.isHeldOff(now)) {
             // The dial may have failed because this process was paused.

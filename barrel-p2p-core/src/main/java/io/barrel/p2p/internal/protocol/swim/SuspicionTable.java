@@ -80,10 +80,10 @@ final class SuspicionTable {
                 context.instant(),
                 Suspicion.Outcome.OPEN,
                 null);
-        OpenSuspicion begun = new OpenSuspicion(accusation, before, historyEntry, now);
-        open.put(accusation.node(), begun);
+        OpenSuspicion opened = new OpenSuspicion(accusation, before, historyEntry, now);
+        open.put(accusation.node(), opened);
         context.view().addSuspicion(historyEntry);
-        return begun;
+        return opened;
     }
 
     private void schedule(OpenSuspicion suspicion, long now) {
@@ -192,12 +192,12 @@ final class SuspicionTable {
     }
 
     /** Suspicions that only this node has raised, since a point in time. */
-    List<OpenSuspicion> raisedLocallySince(long moment) {
+    List<OpenSuspicion> raisedLocallySince(long time) {
         List<OpenSuspicion> local = new ArrayList<>();
         for (OpenSuspicion suspicion : open.values()) {
             boolean alone =
                     suspicion.accusers().size() == 1 && suspicion.accusers().contains(context.self());
-            if (alone && suspicion.since() >= moment) {
+            if (alone && suspicion.since() >= time) {
                 local.add(suspicion);
             }
         }

@@ -48,14 +48,14 @@ public final class RefusalReporter {
 
     /** What the sender can do about a refusal; refusals of other kinds are not reported to it. */
     private static final Map<String, String> ADVICE = Map.of(
-            Refusal.CLOCK_SKEW.word(),
+            Refusal.CLOCK_SKEW.label(),
             "its time stamp is further ahead of the clock there than barrel.p2p.replica.max-clock-skew; check the"
                     + " clocks of both hosts",
-            Refusal.TOO_LARGE.word(),
+            Refusal.TOO_LARGE.label(),
             "it is too large; shorten barrel.p2p.metadata, or the metadata of the service",
-            Refusal.FULL.word(),
+            Refusal.FULL.label(),
             "that node has no room for more",
-            Refusal.MALFORMED.word(),
+            Refusal.MALFORMED.label(),
             "it cannot be read there; the versions of the two nodes may be too far apart");
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.access.Refusals");
@@ -114,7 +114,7 @@ public final class RefusalReporter {
                 .log(
                         "Refused from {}: {} ({}){}",
                         refused.from(),
-                        LogSafeText.of(refused.what()),
+                        LogSafeText.of(refused.kind()),
                         refused.refusal(),
                         suppressed == 0 ? "" : ", and " + suppressed + " more before");
         suppressions.put(refused.refusal(), new Suppression(now + (future ? CLOCK_PERIOD : PERIOD), 0));
@@ -130,11 +130,11 @@ public final class RefusalReporter {
     }
 
     private void notifyPeer(NodeOutput.Refused refused, long now) {
-        String word = refused.refusal().word();
+        String word = refused.refusal().label();
         if (ADVICE.containsKey(word)
                 && linked.test(refused.from())
                 && isDue(sent, new RefusalKey(refused.from(), word), now)) {
-            String what = refused.what();
+            String what = refused.kind();
             String truncated = what.substring(0, Math.min(what.length(), Declined.MAX_TEXT));
             send.accept(refused.from(), NodeFrames.encode(new ReplicaFrame(REPLICA, new Declined(0, truncated, word))));
         }
@@ -148,7 +148,7 @@ public final class RefusalReporter {
     public void onDeclined(NodeId peer, Declined declined, boolean clocksDiffer, long now) {
         // All unknown words count as one; otherwise a peer could fill the log with them.
         String word = ADVICE.containsKey(declined.refusal()) ? declined.refusal() : "";
-        boolean explained = clocksDiffer && word.equals(Refusal.CLOCK_SKEW.word());
+        boolean explained = clocksDiffer && word.equals(Refusal.CLOCK_SKEW.label());
         boolean news = !explained && isDue(received, new RefusalKey(peer, word), now);
         log.atLevel(news ? Level.WARN : Level.DEBUG)
                 .addKeyValue("peer", peer)

@@ -39,7 +39,7 @@ public final class ApplicationMessages implements MessagingPort {
     /** How long it may take to link two nodes again. */
     private static final long RELINK_TIMEOUT_MILLIS = 10_000;
 
-    private final MessagingParts parts;
+    private final MessagingDependencies dependencies;
     private final LoopCallQueue requests;
     private final Consumer<ExchangeInput> machine;
     private final RequestStatistics statistics;
@@ -59,21 +59,21 @@ public final class ApplicationMessages implements MessagingPort {
      * @param maxQueueUtilization the highest utilization among the send queues; called on the loop
      */
     public ApplicationMessages(
-            MessagingParts parts,
+            MessagingDependencies dependencies,
             LoopCallQueue requests,
             Consumer<ExchangeInput> machine,
             RequestStatistics statistics,
             Loop loop,
             DoubleSupplier maxQueueUtilization) {
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.requests = requests;
         this.machine = machine;
         this.statistics = statistics;
         this.loop = loop;
         this.maxQueueUtilization = maxQueueUtilization;
-        this.limit = new InFlightLimit("messages", MAX_PENDING, parts.memory().sent());
+        this.limit = new InFlightLimit("messages", MAX_PENDING, dependencies.memory().sent());
         this.casts = new OneWayBatcher(this, requests, limit);
-        this.dispatcher = new HandlerDispatcher(parts, input -> requests.post(() -> feed(input)), loop);
+        this.dispatcher = new HandlerDispatcher(dependencies, input -> requests.post(() -> feed(input)), loop);
     }
 
     /** The payload is copied once the limit has capacity for it. */
@@ -123,7 +123,7 @@ public final class ApplicationMessages implements MessagingPort {
     @Override
     public MessagingStatus status() {
         return new MessagingStatus(
-                limit.inFlight(), dispatcher.handling(), parts.handlers().size());
+                limit.inFlight(), dispatcher.handling(), dependencies.handlers().size());
     }
 
     /** Utilization of the in-flight limit, from 0 to 1. Any thread. */
@@ -174,7 +174,7 @@ public final class ApplicationMessages implements MessagingPort {
             ((ApplicationCall) failed.call()).fail(failed);
         } else if (output instanceof ExchangeOutput.Divide divide) {
             ((OneWayBatch.BatchCall) divide.run()).split(divide.payload());
-        } else if (output instanceof ExchangeOutput.DeliverBeside deliver) {
+        } else if (output instanceof ExchangeOutput.DeliverOutOfOrder deliver) {
             dispatcher.deliverNested(deliver.delivery(), deliver.first());
         } else if (output instanceof ExchangeOutput.Refuse refuse) {
             dispatcher.reject(refuse);
@@ -189,7 +189,7 @@ public final class ApplicationMessages implements MessagingPort {
             request.complete(reply);
             return;
         }
-        MemoryBudget memory = parts.memory().received();
+        MemoryBudget memory = dependencies.memory().received();
         long size = NodeMemory.heapSize(reply.remaining());
         memory.forceReserve(size);
         request.complete(reply, () -> memory.release(size));

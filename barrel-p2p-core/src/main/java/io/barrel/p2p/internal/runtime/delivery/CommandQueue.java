@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
@@ -141,10 +141,10 @@ public final class CommandQueue {
     }
 
     /** The replicated state has returned the result of a command. */
-    public void onResult(PartOutput.Answered answered) {
+    public void onResult(StateOutput.CommandCompleted answered) {
         LoopCall<CommandResult> request = waiting.remove(answered.command());
         if (request != null) {
-            request.complete(answered.answer());
+            request.complete(answered.result());
         }
     }
 }

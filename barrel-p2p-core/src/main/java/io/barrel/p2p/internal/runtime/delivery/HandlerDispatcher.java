@@ -69,12 +69,12 @@ final class HandlerDispatcher {
      *
      * @param post takes the results of messages, from any thread
      */
-    HandlerDispatcher(MessagingParts parts, Consumer<ExchangeInput> post, Loop loop) {
-        this.handlers = parts.handlers();
+    HandlerDispatcher(MessagingDependencies dependencies, Consumer<ExchangeInput> post, Loop loop) {
+        this.handlers = dependencies.handlers();
         this.invoker = new HandlerInvoker(handlers, post);
-        this.executor = parts.executor();
-        this.nestedExecutor = parts.nestedExecutor();
-        this.threads = parts.config().handlerThreads();
+        this.executor = dependencies.executor();
+        this.nestedExecutor = dependencies.nestedExecutor();
+        this.threads = dependencies.config().handlerThreads();
         this.post = post;
         this.loop = loop;
     }
@@ -111,7 +111,7 @@ final class HandlerDispatcher {
 
     /** False if too many messages are already handled out of order, or the node stops. */
     private boolean runNested(Runnable task) {
-        if (nestedRunning.incrementAndGet() <= MessagingParts.MAX_NESTED) {
+        if (nestedRunning.incrementAndGet() <= MessagingDependencies.MAX_NESTED) {
             try {
                 nestedExecutor.execute(() -> {
                     try {
@@ -137,7 +137,7 @@ final class HandlerDispatcher {
         boolean possible = awaitedMailboxes > 0
                 && !ready.isEmpty()
                 && !extraThreadPending
-                && nestedRunning.get() < MessagingParts.MAX_NESTED;
+                && nestedRunning.get() < MessagingDependencies.MAX_NESTED;
         if (!possible || !areAllThreadsWaiting()) {
             return;
         }

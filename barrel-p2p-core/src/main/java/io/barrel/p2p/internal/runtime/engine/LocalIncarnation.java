@@ -60,7 +60,7 @@ final class LocalIncarnation {
      * The clock was ahead and has been corrected: gives the node a new incarnation if needed, and redates what was
      * signed and pinned meanwhile.
      */
-    void onClockCorrected(NodeOutput.SetBack setBack) {
+    void onClockCorrected(NodeOutput.ClockSetBack setBack) {
         long incarnation = setBack.incarnation();
         context.incarnation.set(incarnation);
         timestamps.reset(incarnation);

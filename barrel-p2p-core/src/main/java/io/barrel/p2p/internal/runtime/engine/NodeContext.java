@@ -166,9 +166,9 @@ public final class NodeContext {
     }
 
     /** Includes this node, so that revocations it issued stay in force even if it lost its data and gets them back from others. */
-    private List<String> revokers(PublicKey own) {
+    private List<String> revokers(PublicKey localKey) {
         List<String> revokers = new ArrayList<>(config.auth().revokers());
-        revokers.add(own.fingerprint());
+        revokers.add(localKey.fingerprint());
         return revokers;
     }
 

@@ -30,7 +30,7 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.relay.RelayOutput;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeOutput;
@@ -42,7 +42,7 @@ import io.barrel.p2p.internal.runtime.access.RevocationManager;
 import io.barrel.p2p.internal.runtime.delivery.ApplicationMessages;
 import io.barrel.p2p.internal.runtime.delivery.ApplicationStreams;
 import io.barrel.p2p.internal.runtime.delivery.CommandQueue;
-import io.barrel.p2p.internal.runtime.delivery.MessagingParts;
+import io.barrel.p2p.internal.runtime.delivery.MessagingDependencies;
 import io.barrel.p2p.internal.runtime.join.ContactFinder;
 import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
 import io.barrel.p2p.internal.runtime.link.ChannelGc;
@@ -73,7 +73,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     private final StoreWriter store;
     private final SyncDriver sync;
     private final RevocationManager revoking;
-    private final LocalIncarnation life;
+    private final LocalIncarnation localIncarnation;
     private final Runnable clockSet;
     /** Whether other nodes announce themselves in a discovery directory of this one. */
     private final boolean sharedDirectory;
@@ -116,13 +116,13 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             StoreWriter store,
             SyncDriver sync,
             RevocationManager revoking,
-            LocalIncarnation life,
+            LocalIncarnation localIncarnation,
             Runnable clockSet) {
         this.context = context;
         this.store = store;
         this.sync = sync;
         this.revoking = revoking;
-        this.life = life;
+        this.localIncarnation = localIncarnation;
         this.clockSet = clockSet;
         this.sharedDirectory = context.discovery.hasDirectoryOutside(context.data.path());
         LoopCallQueue requests = context.requests;
@@ -170,12 +170,12 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
                 links, loop, watched::contains, (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
         this.relayed = new RelayedLinks(links);
         this.messages = new ApplicationMessages(
-                new MessagingParts(
+                new MessagingDependencies(
                         context.config.messaging(),
                         memory,
                         handlers,
                         threads.handlers,
-                        threads.beside,
+                        threads.nestedHandlers,
                         threads.replies),
                 requests,
                 feed::feed,
@@ -222,7 +222,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     }
 
     /** A replicated state; read-only. Any thread. */
-    <P extends ReplicatedState> P part(String name, Class<P> type) {
+    <P extends ReplicatedState> P state(String name, Class<P> type) {
         return machine.state(name, type);
     }
 
@@ -389,7 +389,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             return;
         }
         lastHandled = machine.handled();
-        life.onTimestamp(machine.latestTimestamp());
+        localIncarnation.onTimestamp(machine.latestTimestamp());
         if (machine.membership().handled() != lastPublishedViews) {
             lastPublishedViews = machine.membership().handled();
             watched.set(machine.membership().activeOrPending());
@@ -454,34 +454,34 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             if (emit.event() instanceof MemberDown down && !watched.contains(down.node())) {
                 gc.onMemberDead(down.node(), context.config.link().idleTimeout().toMillis());
             }
-        } else if (output instanceof PartOutput.Notify notify) {
+        } else if (output instanceof StateOutput.Notify notify) {
             context.capabilities.onNotice(notify.notice());
-        } else if (output instanceof NodeOutput.Keep keep) {
+        } else if (output instanceof NodeOutput.Persist keep) {
             store.enqueue(keep);
-        } else if (output instanceof NodeOutput.OfSync || output instanceof NodeOutput.HandedOver) {
+        } else if (output instanceof NodeOutput.SyncEvent || output instanceof NodeOutput.HandedOver) {
             contacts.onSyncChanged();
             sync.apply((NodeOutput) output);
         } else if (output instanceof NodeOutput.FindContact find) {
             contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
-        } else if (output instanceof NodeOutput.Parted) {
+        } else if (output instanceof NodeOutput.LeaveCompleted) {
             pendingLeaves.onAcknowledged();
         } else if (output instanceof MembershipOutput.SeekContact) {
             contacts.seek();
-        } else if (output instanceof MembershipOutput.SeekStranger || output instanceof SyncOutput.TryContacts) {
+        } else if (output instanceof MembershipOutput.SeekUnknownContact || output instanceof SyncOutput.TryContacts) {
             contacts.seekUnknownContact(output instanceof SyncOutput.TryContacts);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
-            life.adopt(incarnation);
-        } else if (output instanceof NodeOutput.SetBack setBack) {
+            localIncarnation.adopt(incarnation);
+        } else if (output instanceof NodeOutput.ClockSetBack setBack) {
             incarnation = setBack.incarnation();
-            life.onClockCorrected(setBack);
+            localIncarnation.onClockCorrected(setBack);
             clockSet.run();
             renewal.begin();
-        } else if (output instanceof NodeOutput.OfClocks of) {
-            clocks.report(of.news());
+        } else if (output instanceof NodeOutput.ClockSkewReported of) {
+            clocks.report(of.report());
         } else if (output instanceof NodeOutput.Refused refused) {
             refusals.onRefused(refused, clocks.isSkewKnown(), loop.now());
-        } else if (output instanceof PartOutput.Answered answered) {
+        } else if (output instanceof StateOutput.CommandCompleted answered) {
             commands.onResult(answered);
         } else if (output instanceof NodeOutput.Revoked revoked) {
             revoking.save();
@@ -511,11 +511,11 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
 
     private void onContactsExhausted(boolean none, boolean refused, boolean outnumbered) {
         ContactSearchResult refusal = outnumbered ? ContactSearchResult.OUTNUMBERED : ContactSearchResult.REFUSED;
-        feed(new NodeInput.ContactsTried(refused ? refusal : unanswered(none)));
+        feed(new NodeInput.ContactsTried(refused ? refusal : resultWithoutResponse(none)));
     }
 
     /** What follows if no contact has answered; {@code none} if there was none to try. */
-    private ContactSearchResult unanswered(boolean none) {
+    private ContactSearchResult resultWithoutResponse(boolean none) {
         if (!none || !context.discovery.isConclusive()) {
             return ContactSearchResult.UNANSWERED;
         }

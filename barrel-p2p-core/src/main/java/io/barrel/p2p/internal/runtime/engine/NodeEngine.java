@@ -178,8 +178,8 @@ public final class NodeEngine
     }
 
     @Override
-    public CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> wanted) {
-        return paths.find(wanted);
+    public CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> filter) {
+        return paths.find(filter);
     }
 
     @Override
@@ -235,12 +235,12 @@ public final class NodeEngine
 
     @Override
     public <P extends ReplicatedState> P state(String name, Class<P> type) {
-        return driver.part(name, type);
+        return driver.state(name, type);
     }
 
     @Override
-    public CompletableFuture<Void> awaitStored(String part) {
-        return store.stored(part);
+    public CompletableFuture<Void> awaitStored(String stateName) {
+        return store.stored(stateName);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.runtime.engine;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
-import io.barrel.p2p.internal.runtime.delivery.MessagingParts;
+import io.barrel.p2p.internal.runtime.delivery.MessagingDependencies;
 import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
 import io.barrel.p2p.internal.runtime.loop.FatalErrorThreadFactory;
 import io.barrel.p2p.internal.runtime.loop.ShutdownSteps;
@@ -92,7 +92,7 @@ public final class NodeExecutors {
     final ExecutorService handlers;
 
     /** Runs handlers that others wait for, in addition to those that wait themselves. */
-    final ExecutorService beside;
+    final ExecutorService nestedHandlers;
 
     /** Completes futures, and runs the stages that depend on them. */
     final ExecutorService replies;
@@ -150,15 +150,15 @@ public final class NodeExecutors {
                 settings.options(StreamConfig.class, StreamConfig.DEFAULT).handlerThreads(),
                 STREAM_TASKS);
         this.handlers = executor(user, "handlers", settings.messaging().handlerThreads(), HANDLER_TASKS);
-        this.beside = executor(user, "beside", MessagingParts.MAX_NESTED, MessagingParts.MAX_NESTED);
+        this.nestedHandlers = executor(user, "beside", MessagingDependencies.MAX_NESTED, MessagingDependencies.MAX_NESTED);
         this.replies = executor(user, "replies", REPLY_THREADS, REPLY_TASKS);
 
-        ThreadFactory own = new FatalErrorThreadFactory(FatalErrorThreadFactory::daemon, loop::fail);
-        this.discovery = executor(own, "discovery", DISCOVERY_THREADS, MAX_QUEUED_TASKS);
-        this.disk = executor(own, "disk", 1, MAX_QUEUED_TASKS);
-        this.store = executor(own, "store", 1, MAX_QUEUED_TASKS);
-        this.admission = executor(own, "admission", ADMISSION_THREADS, MAX_QUEUED_TASKS);
-        this.announcement = executor(own, "announcement", 1, MAX_QUEUED_TASKS);
+        ThreadFactory internalThreads = new FatalErrorThreadFactory(FatalErrorThreadFactory::daemon, loop::fail);
+        this.discovery = executor(internalThreads, "discovery", DISCOVERY_THREADS, MAX_QUEUED_TASKS);
+        this.disk = executor(internalThreads, "disk", 1, MAX_QUEUED_TASKS);
+        this.store = executor(internalThreads, "store", 1, MAX_QUEUED_TASKS);
+        this.admission = executor(internalThreads, "admission", ADMISSION_THREADS, MAX_QUEUED_TASKS);
+        this.announcement = executor(internalThreads, "announcement", 1, MAX_QUEUED_TASKS);
     }
 
     private ExecutorService executor(ThreadFactory factory, String purpose, int threads, int capacity) {
@@ -182,7 +182,7 @@ public final class NodeExecutors {
         steps.step(() -> ExecutorShutdown.close(streams, graceMillis));
         steps.step(() -> endCallbacks(graceMillis, graceExpired));
         steps.step(() -> ExecutorShutdown.close(gossip, graceMillis));
-        steps.step(() -> ExecutorShutdown.close(beside, graceMillis));
+        steps.step(() -> ExecutorShutdown.close(nestedHandlers, graceMillis));
         steps.step(() -> ExecutorShutdown.close(handlers, graceMillis));
         steps.step(() -> ExecutorShutdown.closeAndRunPending(replies, graceMillis));
         steps.step(() -> ExecutorShutdown.close(announcement, graceMillis));

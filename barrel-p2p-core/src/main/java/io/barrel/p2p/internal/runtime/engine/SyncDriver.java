@@ -36,7 +36,7 @@ final class SyncDriver {
     private final LoopCallQueue requests;
     private final StoreWriter store;
     private final Consumer<NodeInput> machine;
-    private final Supplier<DurableStates> parts;
+    private final Supplier<DurableStates> durableStates;
     private final SyncLog log;
     private final InFlightLimit limit = new InFlightLimit("calls that wait for the synchronization", MAX_WAITING);
     private final InFlightLimit stops = new InFlightLimit("hand-overs", 1);
@@ -49,14 +49,14 @@ final class SyncDriver {
             LoopCallQueue requests,
             StoreWriter store,
             Consumer<NodeInput> machine,
-            Supplier<DurableStates> parts) {
+            Supplier<DurableStates> durableStates) {
         this.self = self;
         this.loop = loop;
         this.requests = requests;
         this.store = store;
         this.machine = machine;
-        this.parts = parts;
-        this.log = new SyncLog(self, loop, parts);
+        this.durableStates = durableStates;
+        this.log = new SyncLog(self, loop, durableStates);
     }
 
     /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitSynchronized}. Any thread. */
@@ -67,7 +67,7 @@ final class SyncDriver {
     }
 
     private boolean isSynchronized() {
-        return parts.get().phase() == SyncView.Phase.SYNCHRONIZED;
+        return durableStates.get().phase() == SyncView.Phase.SYNCHRONIZED;
     }
 
     private void await(LoopCall<Boolean> request, long timeoutMillis) {
@@ -118,8 +118,8 @@ final class SyncDriver {
     }
 
     void apply(NodeOutput output) {
-        if (output instanceof NodeOutput.OfSync of) {
-            apply(of.part(), of.output());
+        if (output instanceof NodeOutput.SyncEvent of) {
+            apply(of.stateName(), of.output());
         } else if (output instanceof NodeOutput.HandedOver result) {
             log.onHandedOver(result);
             if (handOver != null) {
@@ -131,16 +131,16 @@ final class SyncDriver {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result is fed back to the replicated state
-    private void apply(String part, SyncOutput output) {
+    private void apply(String stateName, SyncOutput output) {
         if (output instanceof SyncOutput.AwaitDisk request) {
-            store.stored(part).whenComplete((done, failure) -> {
-                NodeInput response = new NodeInput.OfSync(part, new SyncInput.DiskFlushed(request, failure == null));
+            store.stored(stateName).whenComplete((done, failure) -> {
+                NodeInput response = new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, failure == null));
                 requests.post(() -> machine.accept(response));
             });
         } else if (output instanceof SyncOutput.SetAside aside) {
-            store.setAside(part, aside.entries());
+            store.setAside(stateName, aside.entries());
         } else if (output instanceof SyncOutput.Report report) {
-            log.report(part, report.notice());
+            log.report(stateName, report.notice());
             if (isSynchronized()) {
                 waiting.forEach(request -> request.complete(true));
                 waiting.clear();

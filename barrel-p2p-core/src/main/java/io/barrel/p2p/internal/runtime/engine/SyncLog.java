@@ -20,25 +20,25 @@ final class SyncLog {
 
     private final NodeId self;
     private final Loop loop;
-    private final Supplier<DurableStates> parts;
+    private final Supplier<DurableStates> durableStates;
     private final long startedAt;
     private SyncView.Phase phase = SyncView.Phase.WAITING;
 
     /** Whether reaching the synchronized state is still to be logged. */
     private boolean syncPending = true;
 
-    SyncLog(NodeId self, Loop loop, Supplier<DurableStates> parts) {
+    SyncLog(NodeId self, Loop loop, Supplier<DurableStates> durableStates) {
         this.self = self;
         this.loop = loop;
-        this.parts = parts;
+        this.durableStates = durableStates;
         this.startedAt = loop.now();
     }
 
-    void report(String part, SyncNotice notice) {
+    void report(String stateName, SyncNotice notice) {
         if (notice instanceof SyncNotice.Changed) {
-            onChanged(parts.get());
+            onChanged(durableStates.get());
         } else if (notice instanceof SyncNotice.TimedOut timedOut) {
-            onTimedOut(DurableStates.noun(part), timedOut);
+            onTimedOut(DurableStates.noun(stateName), timedOut);
         } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
             log.atWarn()
                     .addKeyValue("node", self)
@@ -47,7 +47,7 @@ final class SyncLog {
                             "The {} of {} ({} entries) and those of this node ({} entries) come from different clusters,"
                                     + " and are merged. If these are different environments, such as staging and"
                                     + " production, give each its own cluster-name and cookie",
-                            DurableStates.noun(part),
+                            DurableStates.noun(stateName),
                             foreign.peer(),
                             foreign.theirEntries(),
                             foreign.entries());
@@ -90,18 +90,18 @@ final class SyncLog {
                         timedOut.offered(),
                         what,
                         HumanDuration.of(timedOut.millis()),
-                        parts.get().counts());
+                        durableStates.get().counts());
     }
 
     void onHandedOver(NodeOutput.HandedOver result) {
-        String counts = parts.get().counts();
+        String counts = durableStates.get().counts();
         switch (result.outcome()) {
             case EMPTY -> log.atDebug().addKeyValue("node", self).log("There is nothing to hand over");
             case TAKEN ->
                 log.atInfo()
                         .addKeyValue("node", self)
-                        .addKeyValue("peer", result.taker())
-                        .log("Handed over to {}: {}", result.taker(), counts);
+                        .addKeyValue("peer", result.recipient())
+                        .log("Handed over to {}: {}", result.recipient(), counts);
             case NOBODY_STAYS ->
                 log.atInfo()
                         .addKeyValue("node", self)
@@ -114,7 +114,7 @@ final class SyncLog {
 
     /** Warns that the wait for the hand-over timed out, failed or was interrupted. Any thread. */
     void onHandOverAbandoned(Exception cause) {
-        DurableStates held = parts.get();
+        DurableStates held = durableStates.get();
         if (held.sum(SyncView::entries) > 0) {
             log.atWarn()
                     .addKeyValue("node", self)

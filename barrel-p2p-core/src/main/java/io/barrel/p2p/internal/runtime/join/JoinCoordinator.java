@@ -205,10 +205,10 @@ public final class JoinCoordinator {
                 addresses.add(member.address());
             }
         }
-        Predicate<Contact> met = contact -> finder.hasReached(contact.address())
+        Predicate<Contact> alreadyReached = contact -> finder.hasReached(contact.address())
                 || addresses.contains(contact.address())
                 || matches(contact, node -> names.contains(node) || membership.knows(node));
-        finder.find(source, met, new ContactFinder.Outcome() {
+        finder.find(source, alreadyReached, new ContactFinder.Outcome() {
             @Override
             public void onReached(Peer contact) {
                 feed.accept(new MembershipInput.ContactReached(contact));

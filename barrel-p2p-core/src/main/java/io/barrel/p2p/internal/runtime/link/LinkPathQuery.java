@@ -41,19 +41,19 @@ public final class LinkPathQuery {
     }
 
     /** The paths to the wanted nodes that are linked, the nearest first. Any thread; the future always completes. */
-    public CompletableFuture<List<PeerPath>> find(Predicate<NodeId> wanted) {
-        return requests.submit(limit, 0, new Scan(wanted));
+    public CompletableFuture<List<PeerPath>> find(Predicate<NodeId> filter) {
+        return requests.submit(limit, 0, new Scan(filter));
     }
 
     /** One scan of all links, in as many loop tasks as it takes. On the loop. */
     private final class Scan implements LoopCall.Task<List<PeerPath>> {
 
-        private final Predicate<NodeId> wanted;
+        private final Predicate<NodeId> filter;
         private final List<PeerPath> found = new ArrayList<>();
         private @Nullable Iterator<Link> remaining;
 
-        Scan(Predicate<NodeId> wanted) {
-            this.wanted = wanted;
+        Scan(Predicate<NodeId> filter) {
+            this.filter = filter;
         }
 
         @Override
@@ -66,7 +66,7 @@ public final class LinkPathQuery {
             remaining = open;
             for (int scanned = 0; scanned < BATCH && open.hasNext(); scanned++) {
                 Link link = open.next();
-                if (wanted.test(link.peer())) {
+                if (filter.test(link.peer())) {
                     link.path().ifPresent(found::add);
                 }
             }

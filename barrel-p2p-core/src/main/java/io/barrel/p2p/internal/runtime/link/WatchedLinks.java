@@ -32,12 +32,12 @@ public final class WatchedLinks {
     }
 
     /** Watches the links to these nodes from now on, and no others. */
-    public void set(Set<NodeId> engaged) {
-        if (engaged.equals(watched)) {
+    public void set(Set<NodeId> nodes) {
+        if (nodes.equals(watched)) {
             return;
         }
-        watched.stream().filter(node -> !engaged.contains(node)).forEach(node -> links.watch(node, false));
-        engaged.forEach(node -> links.watch(node, true));
-        watched = engaged;
+        watched.stream().filter(node -> !nodes.contains(node)).forEach(node -> links.watch(node, false));
+        nodes.forEach(node -> links.watch(node, true));
+        watched = nodes;
     }
 }

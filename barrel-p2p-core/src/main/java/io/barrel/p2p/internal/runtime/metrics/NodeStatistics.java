@@ -207,7 +207,7 @@ public final class NodeStatistics {
 
     /** Counts something that was dropped because too much of it was in flight. */
     public void count(NodeOutput.Dropped dropped) {
-        (switch (dropped.what()) {
+        (switch (dropped.kind()) {
                     case ROUTE_REQUEST -> routeRequestsDropped;
                     case PACKET -> packetsDropped;
                     case CAST -> castsDropped;

@@ -169,7 +169,7 @@ public final class P2pMetrics implements MeterBinder {
                     statistics.refused(refusal),
                     "News of other members that was refused",
                     "refusal",
-                    refusal.word());
+                    refusal.label());
         }
     }
 

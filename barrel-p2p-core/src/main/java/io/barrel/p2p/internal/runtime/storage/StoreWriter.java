@@ -116,10 +116,10 @@ public final class StoreWriter {
 
     /** Restores the replicated states from disk, before any task that is submitted to the loop later. Any thread. */
     public void restore(StoredEntries content) {
-        content.entries().forEach((part, entries) -> {
+        content.entries().forEach((stateName, entries) -> {
             for (int from = 0; from < entries.size(); from += RESTORE_BATCH_SIZE) {
-                List<ReplicaEntry> portion = entries.subList(from, Math.min(entries.size(), from + RESTORE_BATCH_SIZE));
-                loop.execute(() -> machine.accept(new NodeInput.Restored(part, portion)));
+                List<ReplicaEntry> chunk = entries.subList(from, Math.min(entries.size(), from + RESTORE_BATCH_SIZE));
+                loop.execute(() -> machine.accept(new NodeInput.Restored(stateName, chunk)));
             }
         });
         if (content.damaged() != null) {
@@ -128,35 +128,35 @@ public final class StoreWriter {
     }
 
     /** An entry has changed. */
-    public void enqueue(NodeOutput.Keep change) {
+    public void enqueue(NodeOutput.Persist change) {
         boolean onDisk = deferred.removeKeyOf(change);
         if (change.deferrable() && !pending.hasKeyOf(change)) {
             deferred.add(change);
         } else {
-            pending.add(onDisk ? new NodeOutput.Keep(change.part(), change.key(), change.entry()) : change);
+            pending.add(onDisk ? new NodeOutput.Persist(change.stateName(), change.key(), change.entry()) : change);
         }
         scheduleWrite();
     }
 
     /** Writes entries to a separate file, before the changes that follow. */
-    public void setAside(String part, List<ReplicaEntry> entries) {
-        pending.toSetAside().add(new WriteBatch.SetAsideEntries(part, entries));
+    public void setAside(String stateName, List<ReplicaEntry> entries) {
+        pending.toSetAside().add(new WriteBatch.SetAsideEntries(stateName, entries));
         scheduleWrite();
     }
 
     /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitStored}. Any thread. */
-    public CompletableFuture<Void> stored(String part) {
+    public CompletableFuture<Void> stored(String stateName) {
         return requests.submit(
                 limit,
                 0,
                 LoopCall.Task.of(
-                        request -> await(part, request),
+                        request -> await(stateName, request),
                         this::refused,
                         () -> new IllegalStateException("this node stopped")));
     }
 
-    private void await(String part, LoopCall<Void> request) {
-        if (pending.hasChangeOf(part)) {
+    private void await(String stateName, LoopCall<Void> request) {
+        if (pending.hasChangeOf(stateName)) {
             if (pending.bytes() > maxPendingBytes) {
                 String heap = maxPendingBytes < MAX_PENDING_BYTES
                         ? ", and a larger heap or memory.heap-percent allows more"
@@ -166,7 +166,7 @@ public final class StoreWriter {
                 pending.add(request);
                 scheduleWrite();
             }
-        } else if (inFlight != null && inFlight.hasChangeOf(part)) {
+        } else if (inFlight != null && inFlight.hasChangeOf(stateName)) {
             inFlight.add(request);
         } else {
             request.complete(null);
@@ -227,7 +227,7 @@ public final class StoreWriter {
     private void setAside(WriteBatch batch) {
         Deque<WriteBatch.SetAsideEntries> left = batch.toSetAside();
         for (WriteBatch.SetAsideEntries next = left.peek(); next != null; next = left.peek()) {
-            Path file = store.setAside(next.part(), next.entries());
+            Path file = store.setAside(next.stateName(), next.entries());
             left.remove();
             log.atWarn()
                     .addKeyValue("filePath", file)
@@ -235,7 +235,7 @@ public final class StoreWriter {
                             "This node was down for longer than its cluster keeps tombstones, and has copied its {} afresh."
                                     + " {} entries that the cluster does not have are now in {}. They were probably"
                                     + " removed meanwhile; if not, import them from that file",
-                            DurableStates.noun(next.part()),
+                            DurableStates.noun(next.stateName()),
                             next.entries().size(),
                             file);
         }

@@ -21,50 +21,50 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  */
 final class WriteBatch {
 
-    private final Map<RowKey, NodeOutput.Keep> changes = new LinkedHashMap<>();
-    private final Set<String> parts = new HashSet<>();
+    private final Map<RowKey, NodeOutput.Persist> changes = new LinkedHashMap<>();
+    private final Set<String> stateNames = new HashSet<>();
     private final List<LoopCall<Void>> requests = new ArrayList<>();
     private final Deque<SetAsideEntries> toSetAside = new ConcurrentLinkedDeque<>();
     private long bytes;
 
     /** Entries of a replicated state that go to a file of their own, before the changes delete them. */
-    record SetAsideEntries(String part, List<ReplicaEntry> entries) {}
+    record SetAsideEntries(String stateName, List<ReplicaEntry> entries) {}
 
-    private record RowKey(String part, ByteString key) {}
+    private record RowKey(String stateName, ByteString key) {}
 
-    void add(NodeOutput.Keep change) {
-        RowKey rowKey = new RowKey(change.part(), change.key());
-        NodeOutput.Keep before = changes.get(rowKey);
+    void add(NodeOutput.Persist change) {
+        RowKey rowKey = new RowKey(change.stateName(), change.key());
+        NodeOutput.Persist before = changes.get(rowKey);
         boolean isNew = before == null ? change.isNew() : before.isNew();
         bytes -= before == null ? 0 : bytes(before);
         if (isNew && change.entry() == null) {
             changes.remove(rowKey);
         } else {
-            changes.put(rowKey, new NodeOutput.Keep(change.part(), change.key(), change.entry(), isNew));
+            changes.put(rowKey, new NodeOutput.Persist(change.stateName(), change.key(), change.entry(), isNew));
             bytes += bytes(change);
         }
-        parts.add(change.part());
+        stateNames.add(change.stateName());
     }
 
-    private static long bytes(NodeOutput.Keep change) {
+    private static long bytes(NodeOutput.Persist change) {
         return change.entry() == null ? change.key().size() : change.entry().bytes();
     }
 
     /** Whether it has a change of the same key. */
-    boolean hasKeyOf(NodeOutput.Keep change) {
-        return changes.containsKey(new RowKey(change.part(), change.key()));
+    boolean hasKeyOf(NodeOutput.Persist change) {
+        return changes.containsKey(new RowKey(change.stateName(), change.key()));
     }
 
     /** Removes its change of the same key; returns whether there was one. */
-    boolean removeKeyOf(NodeOutput.Keep change) {
-        NodeOutput.Keep before = changes.isEmpty() ? null : changes.remove(new RowKey(change.part(), change.key()));
+    boolean removeKeyOf(NodeOutput.Persist change) {
+        NodeOutput.Persist before = changes.isEmpty() ? null : changes.remove(new RowKey(change.stateName(), change.key()));
         bytes -= before == null ? 0 : bytes(before);
         return before != null;
     }
 
     /** Moves its oldest changes to another batch, at most that many. */
     void moveTo(WriteBatch other, int max) {
-        for (NodeOutput.Keep change : changes.values().stream().limit(max).toList()) {
+        for (NodeOutput.Persist change : changes.values().stream().limit(max).toList()) {
             removeKeyOf(change);
             other.add(change);
         }
@@ -95,8 +95,8 @@ final class WriteBatch {
     }
 
     /** Whether it has a change of that replicated state. */
-    boolean hasChangeOf(String part) {
-        return parts.contains(part);
+    boolean hasChangeOf(String stateName) {
+        return stateNames.contains(stateName);
     }
 
     /** Whether a request waits for this batch. */
@@ -113,7 +113,7 @@ final class WriteBatch {
     }
 
     /** The changes. The result must not be used while more are added. */
-    Collection<NodeOutput.Keep> changes() {
+    Collection<NodeOutput.Persist> changes() {
         return changes.values();
     }
 }

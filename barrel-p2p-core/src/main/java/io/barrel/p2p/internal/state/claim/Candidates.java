@@ -32,8 +32,8 @@ final class Candidates {
         nodes.add(self);
         return nodes.stream()
                 .filter(node -> {
-                    MemberLiveness standing = roster.apply(node);
-                    return standing != null && !standing.suspected();
+                    MemberLiveness liveness = roster.apply(node);
+                    return liveness != null && !liveness.suspected();
                 })
                 .count();
     }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * @param joined since when it has taken part, by its clock
  * @param held the terms of the seats it holds
  * @param wanted the terms of the seats it takes next, unless another node has a greater claim
- * @param handed seats it has released, for others to take at once
+ * @param handOvers seats it has released, for others to take at once
  */
 record Claim(
         int seats,
@@ -28,13 +28,13 @@ record Claim(
         long joined,
         Map<Integer, Long> held,
         Map<Integer, Long> wanted,
-        List<HandOver> handed) {
+        List<HandOver> handOvers) {
 
     Claim {
         // In one order, so that a simulated run can be repeated.
         held = Collections.unmodifiableMap(new TreeMap<>(held));
         wanted = Collections.unmodifiableMap(new TreeMap<>(wanted));
-        handed = List.copyOf(handed);
+        handOvers = List.copyOf(handOvers);
     }
 
     /** The same options, from a node that has just joined and claims nothing yet. */

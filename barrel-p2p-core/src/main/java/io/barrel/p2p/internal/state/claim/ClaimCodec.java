@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class ClaimCodec {
 
     /** Maximum bytes of all hand-overs. The rest is left out, and its successors take the seats a second later. */
-    private static final int MAX_HANDED = 32 << 10;
+    private static final int MAX_HAND_OVERS = 32 << 10;
 
     private ClaimCodec() {}
 
@@ -35,14 +35,14 @@ final class ClaimCodec {
                 .setScope(ScopeCodec.encode(scope));
         to.addAllHeld(byTerm(claim.held())).addAllWanted(byTerm(claim.wanted()));
         int bytes = 0;
-        for (HandOver handed : claim.handed()) {
+        for (HandOver handed : claim.handOvers()) {
             ClaimProto.HandedSeats seats = ClaimProto.HandedSeats.newBuilder()
                     .setHeir(handed.successor().value())
                     .setTerm(handed.term())
                     .addAllSeats(new TreeSet<>(handed.seats()))
                     .build();
             bytes += seats.getSerializedSize();
-            if (bytes > MAX_HANDED) {
+            if (bytes > MAX_HAND_OVERS) {
                 break;
             }
             to.addHanded(seats);

@@ -184,15 +184,15 @@ final class ClaimGroup {
         successors.clear();
         Map<Integer, Long> terms = new HashMap<>();
         for (ClaimEntry of : shared.values()) {
-            for (HandOver handed : of.claim().handed()) {
-                if (claims.containsKey(handed.successor()) && !shared.containsKey(handed.successor())) {
+            for (HandOver handOver : of.claim().handOvers()) {
+                if (claims.containsKey(handOver.successor()) && !shared.containsKey(handOver.successor())) {
                     // A node without a scope has named one of another application, whose claim this node never counts.
                     continue;
                 }
-                for (int seat : handed.seats()) {
-                    if (handed.term() >= terms.getOrDefault(seat, lastTerm(seat))) {
-                        terms.put(seat, handed.term());
-                        successors.put(seat, handed.successor());
+                for (int seat : handOver.seats()) {
+                    if (handOver.term() >= terms.getOrDefault(seat, lastTerm(seat))) {
+                        terms.put(seat, handOver.term());
+                        successors.put(seat, handOver.successor());
                     }
                 }
             }

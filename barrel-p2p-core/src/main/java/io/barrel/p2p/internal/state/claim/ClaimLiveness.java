@@ -40,21 +40,21 @@ final class ClaimLiveness {
 
     /** Whether the owner of a claim is present, in the incarnation that made the claim. */
     boolean isLive(OwnedEntry entry) {
-        MemberLiveness standing = roster.apply(entry.owner());
-        return standing != null && standing.present() && isCurrent(entry, standing);
+        MemberLiveness liveness = roster.apply(entry.owner());
+        return liveness != null && liveness.present() && isCurrent(entry, liveness);
     }
 
-    private boolean isCurrent(OwnedEntry entry, MemberLiveness standing) {
-        return belongsToIncarnation.test(entry, standing.incarnation()) || entry.incarnation() > standing.incarnation();
+    private boolean isCurrent(OwnedEntry entry, MemberLiveness liveness) {
+        return belongsToIncarnation.test(entry, liveness.incarnation()) || entry.incarnation() > liveness.incarnation();
     }
 
     /** Whether a claim counts: it is live, or its owner has just taken a new incarnation. */
     boolean isValid(OwnedEntry entry, long now) {
-        MemberLiveness standing = roster.apply(entry.owner());
-        if (standing == null || !standing.present()) {
+        MemberLiveness liveness = roster.apply(entry.owner());
+        if (liveness == null || !liveness.present()) {
             return false;
         }
-        return isCurrent(entry, standing)
+        return isCurrent(entry, liveness)
                 || now
                         < outdatedUntil.computeIfAbsent(
                                 new NodeIncarnation(entry.owner(), entry.incarnation()), key -> now + OUTDATED_MILLIS);

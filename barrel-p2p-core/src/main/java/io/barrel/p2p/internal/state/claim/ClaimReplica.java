@@ -9,7 +9,7 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.protocol.replica.OwnedState;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
@@ -68,7 +68,7 @@ public final class ClaimReplica extends OwnedState {
             ReplicaConfig replica,
             StatePorts ports,
             HolderEvents events,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         super(NAME, replica, ports, effects);
         this.startupGate = new StartupGate(config.arrivalTimeout().toMillis());
         this.events = events;
@@ -177,7 +177,7 @@ public final class ClaimReplica extends OwnedState {
                                     ports().self(),
                                     ports().clock(),
                                     this::liveness,
-                                    notice -> output(new PartOutput.Notify(notice)),
+                                    notice -> output(new StateOutput.Notify(notice)),
                                     enter.options()))
                     .enter(enter.options(), enter.checked(), now());
             changed.add(name);
@@ -315,7 +315,7 @@ public final class ClaimReplica extends OwnedState {
             view.put(name, group.view());
             events.of(name, before, group.view()).forEach(this::emit);
             if (!before.sharing().equals(group.view().sharing())) {
-                output(new PartOutput.Notify(
+                output(new StateOutput.Notify(
                         new NameSharing.Changed(name, group.view().sharing())));
             }
             Participation participation = participations.get(name);
@@ -364,7 +364,7 @@ public final class ClaimReplica extends OwnedState {
         }
         if (next < wakeAt) {
             wakeAt = next;
-            output(new PartOutput.Wake(Math.max(0, next - now())));
+            output(new StateOutput.ScheduleWakeUp(Math.max(0, next - now())));
         }
     }
 }

@@ -37,7 +37,7 @@ final class Participation {
     private long joined;
     private long due = Long.MAX_VALUE;
     private final Map<Integer, LocalSeat> seats = new TreeMap<>();
-    private final SeatHandOvers handed = new SeatHandOvers();
+    private final SeatHandOvers handOvers = new SeatHandOvers();
     private final FitnessMonitor fitness = new FitnessMonitor();
     private final SeatBackoff backoff = new SeatBackoff();
     private ClaimOptions options;
@@ -98,7 +98,7 @@ final class Participation {
      */
     void onClockSetBack() {
         loseAll(LossReason.PAUSED);
-        handed.clear();
+        handOvers.clear();
         joined = clock.now();
     }
 
@@ -109,7 +109,7 @@ final class Participation {
 
     /** Whether this node has left the group and has no hand-over left to announce. */
     boolean isFinished() {
-        return quitting && seats.isEmpty() && handed.isEmpty();
+        return quitting && seats.isEmpty() && handOvers.isEmpty();
     }
 
     /** Leaves the group. */
@@ -153,7 +153,7 @@ final class Participation {
     private void handOverSeat(int seat, @Nullable NodeId successor, LossReason reason, long now) {
         LocalSeat local = seats.get(seat);
         if (local != null && successor != null && !local.is(State.SETTLING)) {
-            handed.announce(seat, successor, local.fence().term(), now);
+            handOvers.announce(seat, successor, local.fence().term(), now);
         }
         lose(seat, reason);
     }
@@ -211,14 +211,14 @@ final class Participation {
         }
         yieldToGreater(known, now);
         List<Integer> free = freeSeats(known);
-        handed.review(known, now);
+        handOvers.review(known, now);
         if (!hasEnoughCandidates(known)) {
             loseAll(LossReason.TOO_FEW);
         } else if (!fitness.isFit()) {
             loseAll(LossReason.UNFIT);
         }
         settle(Candidates.isAlone(known, self) ? 0 : linkedSince, now);
-        wakeAt(handed.announcedUntil());
+        wakeAt(handOvers.announcedUntil());
         Map<NodeId, Claim> candidates = Candidates.of(known);
         if (assignment == null || !assignment.hasCandidates(candidates)) {
             candidatesSince = now;
@@ -264,7 +264,7 @@ final class Participation {
                     seats.remove(seat);
                 }
             } else if (holder != null && holder.compareTo(local.fence()) > 0) {
-                handed.announce(seat, holder.holder(), holder.term(), now);
+                handOvers.announce(seat, holder.holder(), holder.term(), now);
                 lose(seat, LossReason.OUTBID);
             }
         }
@@ -313,12 +313,12 @@ final class Participation {
             wakeAt(backoff.until(seat));
             return;
         }
-        if (handed.isReservedFor(seat, self, now)) {
+        if (handOvers.isReservedFor(seat, self, now)) {
             // The former holder has finished and named only this node, so there is no need to wait.
             seats.put(seat, granted(seat, fence));
             return;
         }
-        long reserved = handed.reservedUntil(seat, now);
+        long reserved = handOvers.reservedUntil(seat, now);
         if (now < reserved) {
             wakeAt(reserved);
         } else if (self.equals(next.assignee(seat))) {
@@ -406,6 +406,6 @@ final class Participation {
                 joined,
                 held,
                 wanted,
-                handed.handOvers());
+                handOvers.handOvers());
     }
 }

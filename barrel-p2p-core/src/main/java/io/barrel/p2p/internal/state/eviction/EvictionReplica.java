@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.Replica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -62,7 +62,7 @@ public final class EvictionReplica implements ReplicatedState {
 
     private final StatePorts ports;
     private final Scope scope;
-    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final EvictionPolicy policy;
     private final Replica replica;
     private final int maxEntries;
@@ -75,7 +75,7 @@ public final class EvictionReplica implements ReplicatedState {
     private long cleanSince;
     private long forwardedUntil = Long.MIN_VALUE;
     private long wakeAt = Long.MAX_VALUE;
-    private boolean begun;
+    private boolean started;
     private boolean watching;
     private boolean syncing;
     private boolean left;
@@ -85,7 +85,7 @@ public final class EvictionReplica implements ReplicatedState {
             ReplicaConfig config,
             Scope scope,
             StatePorts ports,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         this(config, scope, ports, effects, MAX_ENTRIES);
     }
 
@@ -94,7 +94,7 @@ public final class EvictionReplica implements ReplicatedState {
             ReplicaConfig config,
             Scope scope,
             StatePorts ports,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects,
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects,
             int maxEntries) {
         this.scope = scope;
         this.ports = ports;
@@ -144,7 +144,7 @@ public final class EvictionReplica implements ReplicatedState {
             replica.handle(of, now);
             syncing = false;
         } else if (input instanceof StateInput.Execute submitted) {
-            effects.emit(new PartOutput.Answered(submitted.command(), apply(submitted.command())));
+            effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
         } else if (input instanceof StateInput.MemberChanged member) {
             if (healDetector.onMemberChanged(
                     member.node(), ports.roster().apply(member.node()), cleanSince, now, wall)) {
@@ -167,7 +167,7 @@ public final class EvictionReplica implements ReplicatedState {
         }
         long nextFlush = broadcasts.flushThrottled(now);
         if (!received.isEmpty()) {
-            effects.emit(new PartOutput.Notify(new EvictionNotice.Received(List.copyOf(received))));
+            effects.emit(new StateOutput.Notify(new EvictionNotice.Received(List.copyOf(received))));
             received.clear();
         }
         scheduleWakeup(nextFlush);
@@ -179,8 +179,8 @@ public final class EvictionReplica implements ReplicatedState {
         long before = now;
         now = when;
         wall = ports.wallMillis().getAsLong();
-        if (!begun) {
-            begun = true;
+        if (!started) {
+            started = true;
             cleanSince = now;
         } else if (watching && Math.max(now - before, wall - wallBefore) >= PARTITION_MILLIS) {
             reportMissed(CachesEmptied.PAUSED);
@@ -190,8 +190,8 @@ public final class EvictionReplica implements ReplicatedState {
     private void reportMissed(String cause) {
         cleanSince = now;
         if (watching) {
-            effects.emit(new PartOutput.Notify(new EvictionNotice.Missed()));
-            effects.emit(new PartOutput.Emit(new CachesEmptied(cause)));
+            effects.emit(new StateOutput.Notify(new EvictionNotice.Missed()));
+            effects.emit(new StateOutput.Emit(new CachesEmptied(cause)));
         }
     }
 
@@ -292,10 +292,10 @@ public final class EvictionReplica implements ReplicatedState {
             }
         } else if (output instanceof ReplicaOutput.Broadcast) {
             // It is sent together with others: see write.
-        } else if (output instanceof PartOutput of) {
+        } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+            effects.emit(new StateOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -305,7 +305,7 @@ public final class EvictionReplica implements ReplicatedState {
         long next = Math.min(nextFlush, watching ? now + CHECK_MILLIS : Long.MAX_VALUE);
         if (next < wakeAt) {
             wakeAt = next;
-            effects.emit(new PartOutput.Wake(Math.max(0, next - now)));
+            effects.emit(new StateOutput.ScheduleWakeUp(Math.max(0, next - now)));
         }
     }
 }

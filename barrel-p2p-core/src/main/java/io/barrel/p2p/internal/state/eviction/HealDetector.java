@@ -27,14 +27,14 @@ final class HealDetector {
     /**
      * The roster entry of a member has changed.
      *
-     * @param standing null if the roster does not know it any more
+     * @param liveness null if the roster does not know it any more
      * @param since from when on this node's caches had nothing outdated, on the monotonic clock as {@code now}
      * @param wall milliseconds since 1970
      * @return whether evictions may have been missed
      */
-    boolean onMemberChanged(NodeId node, @Nullable MemberLiveness standing, long since, long now, long wall) {
+    boolean onMemberChanged(NodeId node, @Nullable MemberLiveness liveness, long since, long now, long wall) {
         lostAt.values().removeIf(lost -> now - lost >= thresholdMillis);
-        if (standing == null || !standing.present()) {
+        if (liveness == null || !liveness.present()) {
             if (present.remove(node)) {
                 lostAt.put(node, now);
             }
@@ -46,7 +46,7 @@ final class HealDetector {
         Long lost = lostAt.remove(node);
         // One that is not in the map was lost long ago, or never known.
         long partitionedMillis = now - Math.max(since, lost == null ? since : lost);
-        long age = wall - HybridClock.millis(standing.incarnation());
+        long age = wall - HybridClock.millis(liveness.incarnation());
         return Math.min(partitionedMillis, age) >= thresholdMillis;
     }
 }

@@ -23,7 +23,7 @@ final class DisabledJobs {
     private static final long ROLLOUT_MILLIS = 30 * 60_000;
 
     /** For how long nodes that start later rely on that finding. It is renewed after half of the time. */
-    private static final long PARTLY_OFF_MILLIS = 2 * 86_400_000L;
+    private static final long PARTLY_DISABLED_MILLIS = 2 * 86_400_000L;
 
     /** How long the job must have had no node: the claims of a node may arrive later than its entries. */
     private static final long ALONE_MILLIS = 2_000;
@@ -77,39 +77,39 @@ final class DisabledJobs {
         }
         deadlines.add(name, now + CHECK_MILLIS);
         long wall = ports.wallMillis().getAsLong();
-        long partlyOffFor = wall - state.control().partlyOffAt();
+        long partlyDisabledFor = wall - state.control().partlyOffAt();
         if (!table.isSynchronized() || isRunning(state)) {
             job.aloneSince = Long.MAX_VALUE;
         } else if (!nodes.isEmpty()) {
             job.aloneSince = Long.MAX_VALUE;
             job.overruled |= now - job.since >= ROLLOUT_MILLIS;
             // Not when the holder is about to write, too.
-            boolean isQuiet =
+            boolean noWriteExpected =
                     state.due() - wall > CHECK_MILLIS / 2 || state.control().paused();
-            if (now - job.since >= ROLLOUT_MILLIS && partlyOffFor >= PARTLY_OFF_MILLIS / 2 && isQuiet) {
+            if (now - job.since >= ROLLOUT_MILLIS && partlyDisabledFor >= PARTLY_DISABLED_MILLIS / 2 && noWriteExpected) {
                 table.update(name, state.with(state.control().withPartlyOffAt(wall)));
             }
         } else {
             job.aloneSince = Math.min(job.aloneSince, now);
-            boolean partlyOff = partlyOffFor < PARTLY_OFF_MILLIS && !ranHere(state);
-            if (!job.overruled && !partlyOff && now - job.aloneSince >= ALONE_MILLIS) {
+            boolean partlyDisabled = partlyDisabledFor < PARTLY_DISABLED_MILLIS && !ranHere(state);
+            if (!job.overruled && !partlyDisabled && now - job.aloneSince >= ALONE_MILLIS) {
                 table.update(name, state.with(state.control().withOff(true)));
             }
         }
     }
 
     private boolean isStartedLater(Participant other) {
-        MemberLiveness standing = ports.roster().apply(other.node());
-        return standing != null && standing.incarnation() > ports.incarnation();
+        MemberLiveness liveness = ports.roster().apply(other.node());
+        return liveness != null && liveness.incarnation() > ports.incarnation();
     }
 
     private boolean isRunning(JobState state) {
         RunOwner runner = state.runner();
-        MemberLiveness standing = runner == null ? null : ports.roster().apply(runner.node());
+        MemberLiveness liveness = runner == null ? null : ports.roster().apply(runner.node());
         return runner != null
-                && standing != null
-                && standing.present()
-                && standing.incarnation() == runner.nodeIncarnation();
+                && liveness != null
+                && liveness.present()
+                && liveness.incarnation() == runner.nodeIncarnation();
     }
 
     private boolean ranHere(JobState state) {

@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.state.job;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimOptions;
@@ -55,7 +55,7 @@ public final class JobScheduler {
     private final ScheduleEntryTable table;
     private final ClaimView claims;
     private final DeadlineQueue<String> deadlines;
-    private final Consumer<PartOutput> outputs;
+    private final Consumer<StateOutput> outputs;
     private final TaskRunner taskRunner;
     private final DisabledJobs turnedOff;
 
@@ -74,7 +74,7 @@ public final class JobScheduler {
             ClaimView claims,
             LocalRuns runs,
             DeadlineQueue<String> deadlines,
-            Consumer<PartOutput> outputs) {
+            Consumer<StateOutput> outputs) {
         this.ports = ports;
         this.table = table;
         this.claims = claims;
@@ -159,7 +159,7 @@ public final class JobScheduler {
             replaced.put(entry.name(), before);
         }
         if (before.control().paused() && state.control().pauseChangedAt() == 0) {
-            outputs.accept(new PartOutput.Notify(new ScheduleNotice.PauseLost(entry.name(), entry.writer())));
+            outputs.accept(new StateOutput.Notify(new ScheduleNotice.PauseLost(entry.name(), entry.writer())));
         }
     }
 
@@ -258,7 +258,7 @@ public final class JobScheduler {
 
     private void abstain(LocalJob job, long millis) {
         if (job.joined && !job.held) {
-            outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(NAMES.group(job.name), millis)));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Resign(NAMES.group(job.name), millis)));
         }
     }
 
@@ -300,8 +300,8 @@ public final class JobScheduler {
     }
 
     private boolean isStartedEarlier(NodeId node) {
-        MemberLiveness standing = ports.roster().apply(node);
-        return standing != null && standing.incarnation() < ports.incarnation();
+        MemberLiveness liveness = ports.roster().apply(node);
+        return liveness != null && liveness.incarnation() < ports.incarnation();
     }
 
     /** Another node has written a later definition. The nodes that have it run the job, as long as there are any. */
@@ -331,7 +331,7 @@ public final class JobScheduler {
     private void joinGroup(LocalJob job) {
         if (!job.joined) {
             job.joined = true;
-            outputs.accept(new PartOutput.Order(new ClaimCommand.Enter(NAMES.group(job.name), SEAT, false)));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(job.name), SEAT, false)));
         }
     }
 
@@ -339,7 +339,7 @@ public final class JobScheduler {
         if (job.joined) {
             job.joined = false;
             taskRunner.onSeatChanged(job, false);
-            outputs.accept(new PartOutput.Order(new ClaimCommand.Quit(NAMES.group(job.name))));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Quit(NAMES.group(job.name))));
         }
     }
 
@@ -355,6 +355,6 @@ public final class JobScheduler {
         JobState state = table.state(job.name);
         PreviousRecurrence former =
                 state == null || after == 0 ? null : state.control().previousRecurrence();
-        outputs.accept(new PartOutput.Notify(new ScheduleNotice.PlanRequested(job.name, after, wallMillis, former)));
+        outputs.accept(new StateOutput.Notify(new ScheduleNotice.PlanRequested(job.name, after, wallMillis, former)));
     }
 }

@@ -20,7 +20,7 @@ final class JobStandby {
     private static final long FAILED_RELEASE_MILLIS = 600_000;
 
     private final StatePorts ports;
-    private final long beganWall;
+    private final long startedAtWall;
 
     /** When a node with the other definition was last seen unsuspected. */
     private long lastSeenWall;
@@ -30,8 +30,8 @@ final class JobStandby {
 
     JobStandby(StatePorts ports) {
         this.ports = ports;
-        this.beganWall = ports.wallMillis().getAsLong();
-        this.lastSeenWall = beganWall;
+        this.startedAtWall = ports.wallMillis().getAsLong();
+        this.lastSeenWall = startedAtWall;
     }
 
     /** Whether no other node has had the job for long enough. */
@@ -48,8 +48,8 @@ final class JobStandby {
     }
 
     private boolean isUnsuspected(Participant participant) {
-        MemberLiveness standing = ports.roster().apply(participant.node());
-        return standing != null && !standing.suspected();
+        MemberLiveness liveness = ports.roster().apply(participant.node());
+        return liveness != null && !liveness.suspected();
     }
 
     /** From when on the ticks of this node's definition count again, in milliseconds since 1970. */
@@ -59,7 +59,7 @@ final class JobStandby {
         long ran = state.isStarted()
                 ? state.occurrence().scheduledFor()
                 : last == null ? 0 : last.scheduledFor().toEpochMilli();
-        long since = ran <= beganWall && wall - beganWall <= FAILED_RELEASE_MILLIS ? beganWall : lastSeenWall;
+        long since = ran <= startedAtWall && wall - startedAtWall <= FAILED_RELEASE_MILLIS ? startedAtWall : lastSeenWall;
         return Math.min(wall, Math.max(since, Math.max(ran, state.control().pauseChangedAt())));
     }
 }

@@ -84,8 +84,8 @@ public final class LockMap {
             throw new MalformedInputException("a copy must be one entry of " + NAME);
         }
         return node.submit(new MapCopy(from, entries.get(0)))
-                .thenCompose(answer -> answer.outcome() == CommandResult.Outcome.DONE
+                .thenCompose(result -> result.outcome() == CommandResult.Outcome.DONE
                         ? stored()
-                        : CompletableFuture.failedFuture(new IllegalStateException(answer.detail())));
+                        : CompletableFuture.failedFuture(new IllegalStateException(result.detail())));
     }
 }

@@ -10,7 +10,7 @@ import io.barrel.p2p.internal.protocol.replica.ImportCommand;
 import io.barrel.p2p.internal.protocol.replica.Incarnations;
 import io.barrel.p2p.internal.protocol.replica.LwwMap;
 import io.barrel.p2p.internal.protocol.replica.LwwState;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -54,7 +54,7 @@ public final class MapsReplica extends LwwState implements DurableState {
 
     private final StatePorts ports;
     private final long activeMillis;
-    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final BroadcastCoalescer broadcasts;
     private final Incarnations incarnations;
     private final MapRules rules;
@@ -70,18 +70,18 @@ public final class MapsReplica extends LwwState implements DurableState {
             ReplicaConfig config,
             StatePorts ports,
             SyncPorts sync,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
-        this(config, ports, sync, effects, Parts.of(config, ports));
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
+        this(config, ports, sync, effects, Dependencies.of(config, ports));
     }
 
     /** What both this class and its superclass need. */
-    private record Parts(Incarnations incarnations, MapsView view, MapRules rules) {
+    private record Dependencies(Incarnations incarnations, MapsView view, MapRules rules) {
 
-        static Parts of(ReplicaConfig config, StatePorts ports) {
+        static Dependencies of(ReplicaConfig config, StatePorts ports) {
             Incarnations incarnations = new Incarnations(ports);
             MapsView view = new MapsView();
             MapRules rules = new MapRules(incarnations, ports.wallMillis(), view, ReplicaPolicy.activeMillis(config));
-            return new Parts(incarnations, view, rules);
+            return new Dependencies(incarnations, view, rules);
         }
     }
 
@@ -89,16 +89,16 @@ public final class MapsReplica extends LwwState implements DurableState {
             ReplicaConfig config,
             StatePorts ports,
             SyncPorts sync,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects,
-            Parts parts) {
-        super(NAME, config, ports, sync, parts.rules(), effects);
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects,
+            Dependencies dependencies) {
+        super(NAME, config, ports, sync, dependencies.rules(), effects);
         this.ports = ports;
         this.activeMillis = ReplicaPolicy.activeMillis(config);
-        this.view = parts.view();
+        this.view = dependencies.view();
         this.effects = effects;
         this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, effects::emit);
-        this.incarnations = parts.incarnations();
-        this.rules = parts.rules();
+        this.incarnations = dependencies.incarnations();
+        this.rules = dependencies.rules();
     }
 
     @Override
@@ -182,22 +182,22 @@ public final class MapsReplica extends LwwState implements DurableState {
         }
         ByteString key = MapEntryCodec.encode(new MapKey(put.map(), put.key()));
         long expiresAt = put.ttlMillis() == 0 ? 0 : ports.wallMillis().getAsLong() + put.ttlMillis();
-        CommandResult answer = put(
+        CommandResult result = put(
                 key,
                 put.value(),
                 expiresAt,
                 put.ephemeral() ? incarnations.local() : 0,
                 bytes -> write(key, bytes, now));
-        return answer.outcome() == CommandResult.Outcome.DONE ? remove(put.map(), put.otherForms(), now) : answer;
+        return result.outcome() == CommandResult.Outcome.DONE ? remove(put.map(), put.otherForms(), now) : result;
     }
 
     /** Removes forms of one key: the latest one last, so that no reader sees the value of an older one meanwhile. */
     private CommandResult remove(String map, List<ByteString> forms, long now) {
         ByteString latest = view.latest(map, forms);
         for (ByteString form : forms) {
-            CommandResult answer = form.equals(latest) ? CommandResult.DONE : remove(map, form, now);
-            if (answer.outcome() != CommandResult.Outcome.DONE) {
-                return answer;
+            CommandResult result = form.equals(latest) ? CommandResult.DONE : remove(map, form, now);
+            if (result.outcome() != CommandResult.Outcome.DONE) {
+                return result;
             }
         }
         return latest == null ? CommandResult.DONE : remove(map, latest, now);
@@ -351,7 +351,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         }
         expiries.pollDue(ports.wallMillis().getAsLong(), this::refreshView);
         if (!changed.isEmpty()) {
-            effects.emit(new PartOutput.Notify(new MapNotice(Map.copyOf(changed))));
+            effects.emit(new StateOutput.Notify(new MapNotice(Map.copyOf(changed))));
             changed.clear();
         }
         scheduleWakeup(now);
@@ -394,7 +394,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         }
         if (next < wakeAt) {
             wakeAt = next;
-            effects.emit(new PartOutput.Wake(next - now));
+            effects.emit(new StateOutput.ScheduleWakeUp(next - now));
         }
     }
 }

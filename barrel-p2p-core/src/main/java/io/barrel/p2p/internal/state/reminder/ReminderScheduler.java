@@ -3,7 +3,7 @@ package io.barrel.p2p.internal.state.reminder;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimView;
@@ -46,7 +46,7 @@ public final class ReminderScheduler {
     private final ClaimView claims;
     private final ThreadQuota threads;
     private final Consumer<ReplicaEntry> writes;
-    private final Consumer<PartOutput> outputs;
+    private final Consumer<StateOutput> outputs;
     private final Map<String, ReminderTopic> topics = new TreeMap<>();
     private final ReminderView view = new ReminderView();
     private final UnattendedDetector unattendedDetector;
@@ -75,7 +75,7 @@ public final class ReminderScheduler {
             ClaimView claims,
             ThreadQuota threads,
             Consumer<ReplicaEntry> writes,
-            Consumer<PartOutput> outputs) {
+            Consumer<StateOutput> outputs) {
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
         this.isSynchronized = isSynchronized;
@@ -148,7 +148,7 @@ public final class ReminderScheduler {
         if (ended != null) {
             view.addRun(entry.topic(), ended.named(entry.name()), before != null);
         }
-        JobRun failure = state == null ? null : state.givenUpSince(before);
+        JobRun failure = state == null ? null : state.abandonedSince(before);
         if (failure != null) {
             emit(new ReminderFailed(
                     entry.topic(),
@@ -187,7 +187,7 @@ public final class ReminderScheduler {
     }
 
     private void emit(NodeEvent event) {
-        outputs.accept(new PartOutput.Emit(event));
+        outputs.accept(new StateOutput.Emit(event));
     }
 
     /** An entry is archived, or set aside. */

@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.state.reminder;
 
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimOptions;
@@ -61,7 +61,7 @@ public final class ReminderTopic {
     private final ScheduleEntryTable entries;
     private final ClaimView claims;
     private final LocalRuns runs;
-    private final Consumer<PartOutput> outputs;
+    private final Consumer<StateOutput> outputs;
     private final ReminderBacklog backlog;
     private final TaskRunner taskRunner;
     private final Set<String> changed = new LinkedHashSet<>();
@@ -116,7 +116,7 @@ public final class ReminderTopic {
             ClaimView claims,
             LocalRuns runs,
             ReminderBacklog backlog,
-            Consumer<PartOutput> outputs) {
+            Consumer<StateOutput> outputs) {
         this.name = name;
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
@@ -183,7 +183,7 @@ public final class ReminderTopic {
             handled = true;
             runs.setInUse(true);
             unreviewed = entries.all().keySet().iterator();
-            outputs.accept(new PartOutput.Order(new ClaimCommand.Enter(NAMES.group(name), OPTIONS, false)));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(name), OPTIONS, false)));
         }
     }
 
@@ -198,7 +198,7 @@ public final class ReminderTopic {
             backlog.clear();
             due.clear();
             upcoming = new DeadlineQueue<>(Comparator.naturalOrder());
-            outputs.accept(new PartOutput.Order(new ClaimCommand.Quit(NAMES.group(name))));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Quit(NAMES.group(name))));
         }
     }
 
@@ -221,7 +221,7 @@ public final class ReminderTopic {
         }
         if (notice instanceof SeatNotice.Releasing) {
             // Runs in progress end here. The next holder can see them.
-            outputs.accept(new PartOutput.Order(
+            outputs.accept(new StateOutput.SubmitCommand(
                     new ClaimCommand.ReleasedAll(notice.group(), Map.of(notice.seat(), notice.fence()))));
         }
     }
@@ -281,7 +281,7 @@ public final class ReminderTopic {
         boolean others = claims.group(group).participants().stream()
                 .anyMatch(other -> other.eligible() && !other.node().equals(ports.self()));
         if (handled && others) {
-            outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(group, UNREADABLE_MILLIS)));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Resign(group, UNREADABLE_MILLIS)));
         }
     }
 
@@ -398,7 +398,7 @@ public final class ReminderTopic {
         if (reminder.declaration.recurrence().isEmpty()) {
             taskRunner.onPlanned(reminder, after, TickPlan.once(reminder.declaration, time, after, wallMillis));
         } else {
-            outputs.accept(new PartOutput.Notify(
+            outputs.accept(new StateOutput.Notify(
                     new ReminderPlanRequest(name, reminder.name, reminder.declaration, time, after, wallMillis)));
         }
     }

@@ -152,12 +152,12 @@ public final class RevocationRegistry implements RevocationCheck {
                         "This node holds " + Revocations.MAX_REVOCATIONS + " revocations already");
             }
         }
-        Set<String> barred = new TreeSet<>();
-        keys.stream().limit(SignedRevocation.MAX_KEYS).forEach(barred::add);
+        Set<String> revokedKeys = new TreeSet<>();
+        keys.stream().limit(SignedRevocation.MAX_KEYS).forEach(revokedKeys::add);
         if (former != null) {
             for (String key : former.signed().keys()) {
-                if (barred.size() < SignedRevocation.MAX_KEYS) {
-                    barred.add(key);
+                if (revokedKeys.size() < SignedRevocation.MAX_KEYS) {
+                    revokedKeys.add(key);
                 }
             }
         }
@@ -165,7 +165,7 @@ public final class RevocationRegistry implements RevocationCheck {
                 ? wallMillis
                 : Math.max(wallMillis, former.signed().issuedAt() + 1);
         return new IssuedRevocation(
-                SignedRevocation.sign(identity, cluster, self, node, List.copyOf(barred), signedReason, issuedAt));
+                SignedRevocation.sign(identity, cluster, self, node, List.copyOf(revokedKeys), signedReason, issuedAt));
     }
 
     /**

@@ -4,7 +4,7 @@ import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.Replica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -32,7 +32,7 @@ public final class RevocationReplica implements ReplicatedState {
     public static final String NAME = "barrel_p2p:revocations";
 
     private final RevocationRegistry registry;
-    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final Replica replica;
     private final SignatureRateLimiter rateLimiter = new SignatureRateLimiter();
     private @Nullable NodeId sender;
@@ -51,7 +51,7 @@ public final class RevocationReplica implements ReplicatedState {
             RevocationRegistry registry,
             ReplicaConfig config,
             RandomGenerator random,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         this.registry = registry;
         this.effects = effects;
         this.replica = new Replica(
@@ -99,7 +99,7 @@ public final class RevocationReplica implements ReplicatedState {
         } else if (input instanceof StateInput.Execute submitted) {
             Revoke command = (Revoke) submitted.command();
             issue(command.revocation().signed());
-            effects.emit(new PartOutput.Answered(command, CommandResult.DONE));
+            effects.emit(new StateOutput.CommandCompleted(command, CommandResult.DONE));
         } else if (input instanceof StateInput.MemberChanged
                 || input instanceof StateInput.IncarnationChanged
                 || input instanceof StateInput.KeepTombstones
@@ -126,10 +126,10 @@ public final class RevocationReplica implements ReplicatedState {
             if (changed.after() != null) {
                 onEntry(changed.after());
             }
-        } else if (output instanceof PartOutput of) {
+        } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new PartOutput.Refused(refused.from(), "a revocation", refused.refusal()));
+            effects.emit(new StateOutput.Refused(refused.from(), "a revocation", refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -138,7 +138,7 @@ public final class RevocationReplica implements ReplicatedState {
     private void onEntry(ReplicaEntry entry) {
         SignedRevocation revocation = RevocationCodec.decode(entry);
         if (registry.add(revocation, issuing)) {
-            effects.emit(new PartOutput.Emit(
+            effects.emit(new StateOutput.Emit(
                     new NodeRevoked(revocation.node(), revocation.issuer(), ReasonText.decode(revocation.reason()))));
         }
     }

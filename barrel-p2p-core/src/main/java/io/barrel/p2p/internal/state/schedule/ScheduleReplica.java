@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.ImportCommand;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.Replica;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -73,7 +73,7 @@ public final class ScheduleReplica implements DurableState {
     /** The shortest time for which a job that no node has is kept. */
     static final long RETENTION_MILLIS = 7 * 86_400_000L;
 
-    private final Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects;
+    private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final Replica replica;
     private final StatePorts ports;
 
@@ -98,7 +98,7 @@ public final class ScheduleReplica implements DurableState {
             StatePorts ports,
             SyncPorts sync,
             ClaimView claims,
-            Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         this.effects = effects;
         this.ports = ports;
         SchedulePolicy policy = new SchedulePolicy(ports.clock(), ports.wallMillis());
@@ -178,7 +178,7 @@ public final class ScheduleReplica implements DurableState {
         if (input instanceof ReplicaInput of) {
             replica.handle(of, now);
         } else if (input instanceof StateInput.Execute submitted) {
-            effects.emit(new PartOutput.Answered(submitted.command(), apply(submitted.command())));
+            effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
         } else if (input instanceof StateInput.Notified notified) {
             onNotice(notified.notice());
         } else if (input instanceof StateInput.MemberChanged) {
@@ -314,7 +314,7 @@ public final class ScheduleReplica implements DurableState {
         List<TaskRunner> all = new ArrayList<>(reminders.taskRunners());
         all.add(scheduler.taskRunner());
         if (drainer.check(all, now)) {
-            effects.emit(new PartOutput.Notify(new ScheduleNotice.Retired()));
+            effects.emit(new StateOutput.Notify(new ScheduleNotice.Retired()));
         }
     }
 
@@ -333,21 +333,21 @@ public final class ScheduleReplica implements DurableState {
         }
         if (next < wakeAt) {
             wakeAt = next;
-            effects.emit(new PartOutput.Wake(Math.max(0, next - now)));
+            effects.emit(new StateOutput.ScheduleWakeUp(Math.max(0, next - now)));
         }
     }
 
     private void emit(NodeEvent event) {
-        effects.emit(new PartOutput.Emit(event));
+        effects.emit(new StateOutput.Emit(event));
     }
 
     private void onReplicaOutput(ReplicaOutput output) {
         if (output instanceof ReplicaOutput.Changed changes) {
             onEntryReplaced(active(changes.before()), active(changes.after()));
-        } else if (output instanceof PartOutput of) {
+        } else if (output instanceof StateOutput of) {
             effects.emit(of);
         } else if (output instanceof ReplicaOutput.Refused refused) {
-            effects.emit(new PartOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
+            effects.emit(new StateOutput.Refused(refused.from(), "an entry of " + NAME, refused.refusal()));
         } else {
             throw new UnhandledCaseException(output);
         }
@@ -404,7 +404,7 @@ public final class ScheduleReplica implements DurableState {
     }
 
     private void reportFailure(String job, @Nullable JobState before, JobState after) {
-        JobRun failure = after.givenUpSince(before);
+        JobRun failure = after.abandonedSince(before);
         if (failure != null) {
             emit(new JobFailed(
                     job,

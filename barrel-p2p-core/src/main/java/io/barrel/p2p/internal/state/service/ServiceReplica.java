@@ -11,7 +11,7 @@ import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.MemoizedFunction;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.protocol.replica.OwnedState;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
@@ -59,7 +59,7 @@ public final class ServiceReplica extends OwnedState {
 
     /** A registry without services. */
     public ServiceReplica(
-            ReplicaConfig config, StatePorts ports, Effects<ReplicaEnvelope, ReplicaTimer, PartOutput> effects) {
+            ReplicaConfig config, StatePorts ports, Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects) {
         super(NAME, config, ports, effects);
         this.view = new ServiceView(ports.self());
     }
@@ -134,7 +134,7 @@ public final class ServiceReplica extends OwnedState {
             updateView(offered.service(), offered.node(), entryOf(offered.service(), offered.node()));
         }
         if (!stale.isEmpty()) {
-            output(new PartOutput.Wake(BATCH_DELAY_MILLIS));
+            output(new StateOutput.ScheduleWakeUp(BATCH_DELAY_MILLIS));
         }
     }
 
@@ -158,9 +158,9 @@ public final class ServiceReplica extends OwnedState {
     /** Updates what is shown of a service of a node from its entry, null if there is none, and the roster. */
     private void updateView(String service, NodeId node, @Nullable OwnedEntry held) {
         ServiceInstance before = view.find(service, node);
-        MemberLiveness standing = liveness(node);
+        MemberLiveness liveness = liveness(node);
         boolean present =
-                standing != null && held != null && standing.present() && isOfIncarnation(held, standing.incarnation());
+                liveness != null && held != null && liveness.present() && isOfIncarnation(held, liveness.incarnation());
         if (held != null && present && held.value() != null) {
             ServiceEntry entry = read.apply(held);
             ServiceInstance after =

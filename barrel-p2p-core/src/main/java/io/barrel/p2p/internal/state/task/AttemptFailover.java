@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.state.task;
 
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimView;
@@ -38,7 +38,7 @@ public final class AttemptFailover {
     private final StatePorts ports;
     private final ClaimView claims;
     private final UnaryOperator<String> groups;
-    private final Consumer<PartOutput> outputs;
+    private final Consumer<StateOutput> outputs;
 
     /**
      * Creates it.
@@ -46,7 +46,7 @@ public final class AttemptFailover {
      * @param groups gives the group of a job or a reminder
      */
     public AttemptFailover(
-            StatePorts ports, ClaimView claims, UnaryOperator<String> groups, Consumer<PartOutput> outputs) {
+            StatePorts ports, ClaimView claims, UnaryOperator<String> groups, Consumer<StateOutput> outputs) {
         this.ports = ports;
         this.claims = claims;
         this.groups = groups;
@@ -77,8 +77,8 @@ public final class AttemptFailover {
     }
 
     private boolean isSuspected(Participant participant) {
-        MemberLiveness standing = ports.roster().apply(participant.node());
-        return standing != null && standing.suspected();
+        MemberLiveness liveness = ports.roster().apply(participant.node());
+        return liveness != null && liveness.suspected();
     }
 
     /** A run has ended on this node. If it has failed and is to be retried, the next node gets that attempt. */
@@ -159,7 +159,7 @@ public final class AttemptFailover {
         if (next == null || !isEarlierRelease(next)) {
             return false;
         }
-        outputs.accept(new PartOutput.Order(new ClaimCommand.Resign(groups.apply(name), WAIT_MILLIS)));
+        outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Resign(groups.apply(name), WAIT_MILLIS)));
         return true;
     }
 }

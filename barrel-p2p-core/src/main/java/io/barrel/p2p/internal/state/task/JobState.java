@@ -297,7 +297,7 @@ public record JobState(
     }
 
     /** The run with which an occurrence was abandoned since an earlier state; null if none was, as far as is known. */
-    public @Nullable JobRun givenUpSince(@Nullable JobState before) {
+    public @Nullable JobRun abandonedSince(@Nullable JobState before) {
         boolean isNew = before != null && failure != null && failure.isGivenUp() && !failure.equals(before.failure);
         return isNew ? failure : null;
     }
@@ -328,7 +328,7 @@ public record JobState(
 
     /** A node has begun to run it, with that timeout; 0 for none. */
     JobState started(RunOwner by, long timeoutMillis) {
-        OccurrenceState begun = new OccurrenceState(
+        OccurrenceState started = new OccurrenceState(
                 occurrence.scheduledFor(),
                 occurrence.following(),
                 occurrence.attempt() + 1,
@@ -337,7 +337,7 @@ public record JobState(
         return new JobState(
                 declaration,
                 previous,
-                begun,
+                started,
                 by,
                 0,
                 totalMissed,
@@ -359,7 +359,7 @@ public record JobState(
             case REQUEUED -> withRetry(Math.max(0, occurrence.attempt() - 1), occurrence.deaths(), now, last, failure);
             case FAILED -> {
                 if (occurrence.attempt() >= declaration.attempts()) {
-                    yield givenUp(by, result.error(), now);
+                    yield abandoned(by, result.error(), now);
                 }
                 JobRun failed = run(by, now, result.error(), false);
                 yield withRetry(occurrence.attempt(), occurrence.deaths(), now + retryMillis(), failed, failed);
@@ -371,18 +371,18 @@ public record JobState(
     JobState orphaned(RunOwner by, long now) {
         int deaths = occurrence.deaths() + 1;
         return deaths >= MAX_DEATHS
-                ? givenUp(by, "its node died " + deaths + " times during the run", now)
+                ? abandoned(by, "its node died " + deaths + " times during the run", now)
                 : withRetry(occurrence.attempt(), deaths, now, last, failure);
     }
 
     /** The occurrence is abandoned. */
-    JobState givenUp(RunOwner by, String error, long now) {
+    JobState abandoned(RunOwner by, String error, long now) {
         JobRun failed = run(by, now, error, true);
         return next(failed, failed);
     }
 
-    private JobRun run(RunOwner by, long now, String error, boolean givenUp) {
-        return new JobRun(occurrence.scheduledFor(), occurrence.attempt(), by, now, error, givenUp);
+    private JobRun run(RunOwner by, long now, String error, boolean abandoned) {
+        return new JobRun(occurrence.scheduledFor(), occurrence.attempt(), by, now, error, abandoned);
     }
 
     private JobState next(JobRun newLast, @Nullable JobRun newFailure) {

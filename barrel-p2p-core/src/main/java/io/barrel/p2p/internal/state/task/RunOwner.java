@@ -29,15 +29,15 @@ public record RunOwner(NodeId node, long nodeIncarnation, long since) {
      * @param localIncarnation the current incarnation of the local node
      */
     long graceMillis(StatePorts ports, long localIncarnation) {
-        MemberLiveness standing = node.equals(ports.self())
+        MemberLiveness liveness = node.equals(ports.self())
                 ? new MemberLiveness(localIncarnation, true, false)
                 : ports.roster().apply(node);
-        if (standing == null) {
+        if (liveness == null) {
             return UNKNOWN_MILLIS;
         }
-        if (!standing.present()) {
-            return standing.left() ? OUTDATED_MILLIS : 0;
+        if (!liveness.present()) {
+            return liveness.left() ? OUTDATED_MILLIS : 0;
         }
-        return ports.clock().isLater(standing.incarnation(), nodeIncarnation) ? OUTDATED_MILLIS : Long.MAX_VALUE;
+        return ports.clock().isLater(liveness.incarnation(), nodeIncarnation) ? OUTDATED_MILLIS : Long.MAX_VALUE;
     }
 }

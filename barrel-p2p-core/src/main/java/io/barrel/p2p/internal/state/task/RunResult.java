@@ -23,14 +23,14 @@ public record RunResult(Kind kind, String error) {
         FAILED("failed"),
         REQUEUED("interrupted");
 
-        private final String word;
+        private final String label;
 
-        Kind(String word) {
-            this.word = word;
+        Kind(String label) {
+            this.label = label;
         }
 
-        public String word() {
-            return word;
+        public String label() {
+            return label;
         }
     }
 

@@ -47,12 +47,12 @@ final class TaskRun {
     private RunResult result = RunResult.REQUEUED;
 
     /** Starts the attempt that the replicated state shows as running. */
-    TaskRun(JobState begun, long now) {
-        this.scheduledFor = begun.occurrence().scheduledFor();
-        this.attempt = begun.occurrence().attempt();
+    TaskRun(JobState started, long now) {
+        this.scheduledFor = started.occurrence().scheduledFor();
+        this.attempt = started.occurrence().attempt();
         this.startedAt = now;
-        this.hasTimeout = begun.attempt().timeoutMillis() != 0;
-        this.deadline = now + begun.limitMillis();
+        this.hasTimeout = started.attempt().timeoutMillis() != 0;
+        this.deadline = now + started.limitMillis();
     }
 
     State state() {

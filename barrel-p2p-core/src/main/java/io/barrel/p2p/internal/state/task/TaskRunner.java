@@ -1,7 +1,7 @@
 package io.barrel.p2p.internal.state.task;
 
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.PauseDetector;
 import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
@@ -33,7 +33,7 @@ public final class TaskRunner {
     private final DeadlineQueue<String> deadlines;
     private final AttemptFailover failover;
     private final Planner planner;
-    private final Consumer<PartOutput> outputs;
+    private final Consumer<StateOutput> outputs;
     private final Set<String> waiting = new LinkedHashSet<>();
     private long incarnation;
     private long now;
@@ -58,7 +58,7 @@ public final class TaskRunner {
             DeadlineQueue<String> deadlines,
             AttemptFailover failover,
             Planner planner,
-            Consumer<PartOutput> outputs) {
+            Consumer<StateOutput> outputs) {
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
         this.table = table;
@@ -183,7 +183,7 @@ public final class TaskRunner {
     }
 
     private void intervene(String name, WatchdogAction intervention) {
-        outputs.accept(new PartOutput.Notify(new TaskNotice.Intervene(table.topic(), name, intervention)));
+        outputs.accept(new StateOutput.Notify(new TaskNotice.Intervene(table.topic(), name, intervention)));
     }
 
     private void complete(String name, JobState state, RunResult result) {
@@ -309,7 +309,7 @@ public final class TaskRunner {
 
     private void retry(LocalTask task, JobState state) {
         if (state.isTooLate(state.occurrence().scheduledFor(), wall())) {
-            table.update(task.name, state.givenUp(self(), "it is too late for another attempt", wall()));
+            table.update(task.name, state.abandoned(self(), "it is too late for another attempt", wall()));
         } else {
             begin(task, state);
         }
@@ -388,12 +388,12 @@ public final class TaskRunner {
             return;
         }
         task.missingSince = Long.MAX_VALUE;
-        JobState begun = state.started(self(), task.timeoutMillis);
-        TaskRun run = new TaskRun(begun, now);
+        JobState started = state.started(self(), task.timeoutMillis);
+        TaskRun run = new TaskRun(started, now);
         runs.begin(task.name, run);
         deadlines.add(task.name, run.deadline());
-        table.update(task.name, begun);
-        outputs.accept(new PartOutput.Notify(
-                new TaskNotice.Run(table.topic(), task.name, task.declaration, begun.occurrence())));
+        table.update(task.name, started);
+        outputs.accept(new StateOutput.Notify(
+                new TaskNotice.Run(table.topic(), task.name, task.declaration, started.occurrence())));
     }
 }

@@ -16,24 +16,24 @@ class ClockSkewReporterTests {
     private static final ClockComparison AGREED = new ClockComparison(true, 0, Map.of(), List.of(A, B));
     private static final ClockComparison B_DIFFERS = new ClockComparison(true, 0, Map.of(B, 3_600_000L), List.of(A));
     private static final ClockComparison ONE_OF_TWO = new ClockComparison(false, 0, Map.of(A, -3_600_000L), List.of());
-    private static final ClockComparison OWN_DIFFERS = new ClockComparison(true, 3_600_000, Map.of(), List.of(A, B));
+    private static final ClockComparison LOCAL_DIFFERS = new ClockComparison(true, 3_600_000, Map.of(), List.of(A, B));
 
-    private final ClockSkewReporter talk = new ClockSkewReporter();
+    private final ClockSkewReporter reporter = new ClockSkewReporter();
     private final List<Long> times = new ArrayList<>();
     private long now;
 
     /** What is reported within that time, polled each second. */
     private List<ClockSkewReport> during(long seconds, ClockComparison verdict) {
-        List<ClockSkewReport> said = new ArrayList<>();
+        List<ClockSkewReport> reports = new ArrayList<>();
         for (int i = 0; i < seconds; i++) {
             now += 1_000;
-            ClockSkewReport news = talk.next(verdict, now);
-            if (!news.equals(ClockSkewReport.NONE)) {
-                said.add(news);
+            ClockSkewReport report = reporter.next(verdict, now);
+            if (!report.equals(ClockSkewReport.NONE)) {
+                reports.add(report);
                 times.add(now);
             }
         }
-        return said;
+        return reports;
     }
 
     @Test
@@ -57,21 +57,21 @@ class ClockSkewReporterTests {
         assertThat(during(60, AGREED)).isEmpty();
         assertThat(during(2, B_DIFFERS)).isEmpty();
         assertThat(during(60, AGREED)).isEmpty();
-        assertThat(talk.isSilent()).isTrue();
+        assertThat(reporter.isSilent()).isTrue();
     }
 
     @Test
     void wrongClockIsReportedAsSoonAsItIsKnown() {
         assertThat(during(10, ONE_OF_TWO)).extracting(ClockSkewReport::subject).containsExactly(Subject.UNDECIDED);
-        assertThat(during(20, OWN_DIFFERS)).extracting(ClockSkewReport::subject).containsExactly(Subject.SELF);
+        assertThat(during(20, LOCAL_DIFFERS)).extracting(ClockSkewReport::subject).containsExactly(Subject.SELF);
     }
 
     @Test
     void recoveryIsReportedOnce() {
         during(10, B_DIFFERS);
-        assertThat(during(1, AGREED)).singleElement().satisfies(news -> {
-            assertThat(news.recovered()).isTrue();
-            assertThat(news.nodes()).containsExactly(B);
+        assertThat(during(1, AGREED)).singleElement().satisfies(report -> {
+            assertThat(report.recovered()).isTrue();
+            assertThat(report.nodes()).containsExactly(B);
         });
         assertThat(during(60, AGREED)).isEmpty();
     }
@@ -90,6 +90,6 @@ class ClockSkewReporterTests {
         during(10, B_DIFFERS);
         ClockComparison withoutB = new ClockComparison(true, 0, Map.of(), List.of(A));
         assertThat(during(PeerClocks.READING_TTL_MILLIS / 1_000, withoutB)).isEmpty();
-        assertThat(talk.isSilent()).isTrue();
+        assertThat(reporter.isSilent()).isTrue();
     }
 }

@@ -66,9 +66,9 @@ class HybridClockTests {
 
     @Test
     void observingAnOlderTimestampStillMakesANewOne() {
-        long own = clock.now();
+        long local = clock.now();
 
-        assertThat(clock.observe(own - 5)).isEqualTo(own + 1);
+        assertThat(clock.observe(local - 5)).isEqualTo(local + 1);
     }
 
     @Test
@@ -119,7 +119,7 @@ class HybridClockTests {
     }
 
     @Test
-    void exhaustedClockSaysSoInsteadOfGoingBack() {
+    void exhaustedClockThrowsInsteadOfGoingBack() {
         clock.advanceTo(Long.MAX_VALUE);
 
         assertThatIllegalStateException().isThrownBy(clock::now).withMessageContaining("exhausted");
@@ -195,12 +195,12 @@ class HybridClockTests {
             List<Long> all = new ArrayList<>();
             boolean increased = true;
             for (Future<long[]> future : executor.invokeAll(tasks)) {
-                long[] stamps = future.get();
-                for (int i = 0; i < stamps.length; i++) {
+                long[] timestamps = future.get();
+                for (int i = 0; i < timestamps.length; i++) {
                     if (i > 0) {
-                        increased &= stamps[i] > stamps[i - 1];
+                        increased &= timestamps[i] > timestamps[i - 1];
                     }
-                    all.add(stamps[i]);
+                    all.add(timestamps[i]);
                 }
             }
             assertThat(increased).isTrue();
@@ -211,13 +211,13 @@ class HybridClockTests {
     }
 
     private long[] take(int count) {
-        long[] stamps = new long[count];
+        long[] timestamps = new long[count];
         for (int i = 0; i < count; i++) {
             if (i % 100 == 0) {
                 wall.addAndGet(i % 200 == 0 ? 5 : -3);
             }
-            stamps[i] = i % 10 == 9 ? clock.observe(stamps[i - 1]) : clock.now();
+            timestamps[i] = i % 10 == 9 ? clock.observe(timestamps[i - 1]) : clock.now();
         }
-        return stamps;
+        return timestamps;
     }
 }

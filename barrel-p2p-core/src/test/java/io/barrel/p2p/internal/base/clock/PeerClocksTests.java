@@ -41,7 +41,7 @@ class PeerClocksTests {
     }
 
     @Test
-    void clockHereIsWrongWhenMostOthersAgreeOnAnotherTime() {
+    void localClockIsWrongWhenMostOthersAgreeOnAnotherTime() {
         read(A, -HOUR);
         read(B, -HOUR);
         read(C, 2 * HOUR);

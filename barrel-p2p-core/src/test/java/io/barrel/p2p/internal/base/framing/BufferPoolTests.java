@@ -30,8 +30,8 @@ class BufferPoolTests {
 
     @ParameterizedTest
     @CsvSource({"1, 32768", "32768, 32768", "32769, 65536", "262144, 262144"})
-    void smallestBufferThatFitsIsTaken(int bytes, int room) {
-        assertThat(take(bytes).contentArea().remaining()).isEqualTo(room);
+    void smallestBufferThatFitsIsTaken(int bytes, int capacity) {
+        assertThat(take(bytes).contentArea().remaining()).isEqualTo(capacity);
     }
 
     @Test

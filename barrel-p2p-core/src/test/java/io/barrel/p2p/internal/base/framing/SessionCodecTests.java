@@ -38,7 +38,7 @@ class SessionCodecTests {
 
     @Test
     void connectionDetailsRoundTripToo() {
-        Session told = new Session(
+        Session sent = new Session(
                 1,
                 1,
                 List.of(),
@@ -51,8 +51,8 @@ class SessionCodecTests {
                 new PeerAddress("10.0.0.7", 9100),
                 true);
 
-        assertThat(SessionCodec.decode(SessionCodec.encode(told))).isEqualTo(told);
-        assertThat(told.over(7, null).seen()).isNull();
+        assertThat(SessionCodec.decode(SessionCodec.encode(sent))).isEqualTo(sent);
+        assertThat(sent.over(7, null).seen()).isNull();
     }
 
     @Test

@@ -21,17 +21,17 @@ class EvictionDispatcherTests {
 
     private final EvictionDispatcher inbox = new EvictionDispatcher();
     private final Deque<Runnable> tasks = new ArrayDeque<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> notified = new ArrayList<>();
 
     private final EvictionListener cache = new EvictionListener() {
         @Override
         public void evicted(KeyHash key) {
-            told.add(key.equals(KeyHash.of("1")) ? "1" : "another");
+            notified.add(key.equals(KeyHash.of("1")) ? "1" : "another");
         }
 
         @Override
         public void evictedAll() {
-            told.add("all");
+            notified.add("all");
         }
     };
 
@@ -50,11 +50,11 @@ class EvictionDispatcherTests {
         assertThat(inbox.evict(List.of(ONE, Eviction.ofAll("d"), Eviction.ofAll("c"))))
                 .isEqualTo(2);
         run();
-        assertThat(told).containsExactly("1", "all");
+        assertThat(notified).containsExactly("1", "all");
         inbox.remove("c", cache);
         inbox.evict(List.of(ONE));
         run();
-        assertThat(told).hasSize(2);
+        assertThat(notified).hasSize(2);
     }
 
     @Test
@@ -65,12 +65,12 @@ class EvictionDispatcherTests {
             throw new RejectedExecutionException();
         });
         inbox.evict(List.of(ONE));
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
         inbox.runOn(tasks::add);
         tasks.clear();
         inbox.runOn(tasks::add);
         run();
-        assertThat(told).containsExactly("1", "1");
+        assertThat(notified).containsExactly("1", "1");
     }
 
     @Test
@@ -83,7 +83,7 @@ class EvictionDispatcherTests {
         assertThat(inbox.evict(List.of(ONE, legacy, Eviction.ofAll("d")))).isEqualTo(2);
         run();
         assertThat(received).containsExactly(ONE, legacy, Eviction.ofAll("d"));
-        assertThat(told).containsExactly("1");
+        assertThat(notified).containsExactly("1");
         inbox.evictEverything();
         run();
         assertThat(received).endsWith(Eviction.ofAll(EvictionBus.ALL_CACHES));
@@ -96,7 +96,7 @@ class EvictionDispatcherTests {
         inbox.evict(Collections.nCopies(EvictionDispatcher.MAX_PENDING, ONE));
         inbox.evict(List.of(ONE));
         run();
-        assertThat(told).containsExactly("all");
+        assertThat(notified).containsExactly("all");
     }
 
     @Test
@@ -116,6 +116,6 @@ class EvictionDispatcherTests {
         inbox.add("c", cache);
         inbox.evict(List.of(ONE, Eviction.ofAll("c")));
         run();
-        assertThat(told).containsExactly("1", "all");
+        assertThat(notified).containsExactly("1", "all");
     }
 }

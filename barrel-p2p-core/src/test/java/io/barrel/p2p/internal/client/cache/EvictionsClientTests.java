@@ -23,25 +23,25 @@ import org.slf4j.LoggerFactory;
 class EvictionsClientTests {
 
     private final List<Eviction> taken = new ArrayList<>();
-    private final List<CompletableFuture<CommandResult>> answers = new ArrayList<>();
+    private final List<CompletableFuture<CommandResult>> results = new ArrayList<>();
 
     private static <T> T stub(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private CompletableFuture<CommandResult> tell(EvictionCommand.Evict command) {
+    private CompletableFuture<CommandResult> submit(EvictionCommand.Evict command) {
         if (!command.isMandatory()) {
             return CompletableFuture.failedFuture(new IllegalStateException("cannot take a change"));
         }
         taken.addAll(command.evictions());
-        answers.add(new CompletableFuture<>());
-        return answers.get(answers.size() - 1);
+        results.add(new CompletableFuture<>());
+        return results.get(results.size() - 1);
     }
 
     @Test
     void evictionsThatAreRefusedClearTheirCachesWithOneCommandAtATime() {
         ServicePort node =
-                stub(ServicePort.class, (proxy, method, arguments) -> tell((EvictionCommand.Evict) arguments[0]));
+                stub(ServicePort.class, (proxy, method, arguments) -> submit((EvictionCommand.Evict) arguments[0]));
         InvocationHandler unused = (proxy, method, arguments) -> {
             throw new AssertionError(method);
         };
@@ -57,8 +57,8 @@ class EvictionsClientTests {
         client.publish(List.of(new Eviction("b", KeyHash.of("2"))));
         assertThat(taken).containsExactly(Eviction.ofAll("a"));
 
-        answers.get(0).complete(CommandResult.DONE);
-        answers.get(1).complete(CommandResult.DONE);
+        results.get(0).complete(CommandResult.DONE);
+        results.get(1).complete(CommandResult.DONE);
         assertThat(taken).containsExactly(Eviction.ofAll("a"), Eviction.ofAll("b"));
     }
 }

@@ -10,15 +10,15 @@ import java.util.List;
 /** Records the calls of a listener, in order. */
 final class RecordingListener implements GossipListener {
 
-    final List<String> told = new ArrayList<>();
+    final List<String> events = new ArrayList<>();
 
     @Override
     public void onBroadcast(Broadcast broadcast) {
-        told.add(PlumtreeFixture.text(broadcast.payload()));
+        events.add(PlumtreeFixture.text(broadcast.payload()));
     }
 
     @Override
     public void onLagged(Lagged lagged) {
-        told.add(lagged.topic() + " lost " + lagged.missed());
+        events.add(lagged.topic() + " lost " + lagged.missed());
     }
 }

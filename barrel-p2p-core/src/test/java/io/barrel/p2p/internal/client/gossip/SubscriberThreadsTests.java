@@ -22,7 +22,7 @@ class SubscriberThreadsTests extends SubscribersFixture {
         tasks.refuses = false;
         deliver(subscribers, "c");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("t lost 2", "c");
+        assertThat(recorder.events).containsExactly("t lost 2", "c");
     }
 
     @Test
@@ -33,12 +33,12 @@ class SubscriberThreadsTests extends SubscribersFixture {
         }
         tasks.refuses = true;
         tasks.runOne();
-        assertThat(recorder.told).hasSize(64);
+        assertThat(recorder.events).hasSize(64);
         assertThat(lost.sum()).isEqualTo(6);
         tasks.refuses = false;
         deliver(subscribers, "c");
         tasks.runAll();
-        assertThat(recorder.told).hasSize(66).endsWith("t lost 6", "c");
+        assertThat(recorder.events).hasSize(66).endsWith("t lost 6", "c");
     }
 
     @Test
@@ -47,9 +47,9 @@ class SubscriberThreadsTests extends SubscribersFixture {
         for (int i = 0; i < 100; i++) {
             deliver(subscribers, "b" + i);
         }
-        tasks.execute(() -> recorder.told.add("another"));
+        tasks.execute(() -> recorder.events.add("another"));
         tasks.runAll();
-        assertThat(recorder.told).hasSize(101).contains("b99").element(64).isEqualTo("another");
+        assertThat(recorder.events).hasSize(101).contains("b99").element(64).isEqualTo("another");
     }
 
     @Test
@@ -60,9 +60,9 @@ class SubscriberThreadsTests extends SubscribersFixture {
             now += 100;
         });
         deliver(subscribers, "a", "b");
-        tasks.execute(() -> recorder.told.add("another"));
+        tasks.execute(() -> recorder.events.add("another"));
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "another", "b");
+        assertThat(recorder.events).containsExactly("a", "another", "b");
     }
 
     @Test
@@ -124,20 +124,20 @@ class SubscriberThreadsTests extends SubscribersFixture {
         subscribers.runOn(tasks);
         tasks.runAll();
 
-        assertThat(recorder.told).containsExactly("a");
+        assertThat(recorder.events).containsExactly("a");
     }
 
     @Test
     void topicWithManyListenersGetsNoMoreTurnsThanAnother() {
         Subscribers subscribers = subscribers(GossipConfig.DEFAULT);
         for (String topic : List.of("t", "t", "t", "other")) {
-            subscribers.subscribe(topic, broadcast -> recorder.told.add(topic));
+            subscribers.subscribe(topic, broadcast -> recorder.events.add(topic));
         }
         deliver(subscribers, "a");
         deliver(subscribers, broadcast("other", "x"));
 
         tasks.runAll();
 
-        assertThat(recorder.told).containsExactly("t", "other", "t", "t");
+        assertThat(recorder.events).containsExactly("t", "other", "t", "t");
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** For tests of {@link Subscribers}, whose tasks run when the test says so. */
 abstract class SubscribersFixture {
 
-    static final GossipListener DEAF = broadcast -> {};
+    static final GossipListener NO_OP_LISTENER = broadcast -> {};
 
     final LongAdder lost = new LongAdder();
     final ManualTasks tasks = new ManualTasks();

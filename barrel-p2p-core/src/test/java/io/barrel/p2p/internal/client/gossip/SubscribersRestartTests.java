@@ -39,12 +39,12 @@ class SubscribersRestartTests {
         assertThat(tasks.waiting).isEmpty();
         // Dropped or only late: it must not call the listener beside the new task.
         dropped.run();
-        assertThat(recorder.told).isEmpty();
+        assertThat(recorder.events).isEmpty();
         next.runAll();
-        assertThat(recorder.told).containsExactly("a", "b");
+        assertThat(recorder.events).containsExactly("a", "b");
         deliver(3, "c");
         next.runAll();
-        assertThat(recorder.told).containsExactly("a", "b", "c");
+        assertThat(recorder.events).containsExactly("a", "b", "c");
     }
 
     @Test
@@ -60,7 +60,7 @@ class SubscribersRestartTests {
         deliver(2, "b");
         assertThat(tasks.waiting).isEmpty();
         next.runAll();
-        assertThat(recorder.told).containsExactly("a", "b");
+        assertThat(recorder.events).containsExactly("a", "b");
     }
 
     @Test
@@ -69,7 +69,7 @@ class SubscribersRestartTests {
         deliver(1, "early");
         subscribers.runOn(tasks);
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("early");
+        assertThat(recorder.events).containsExactly("early");
     }
 
     /** The machine of the node forgot it, and new neighbours announce what came in the last seconds. */
@@ -82,7 +82,7 @@ class SubscribersRestartTests {
         deliver(1, "a");
         deliver(2, "b");
         next.runAll();
-        assertThat(recorder.told).containsExactly("a", "b");
+        assertThat(recorder.events).containsExactly("a", "b");
     }
 
     @Test
@@ -92,7 +92,7 @@ class SubscribersRestartTests {
         subscribe();
         deliver(1, "a");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a");
+        assertThat(recorder.events).containsExactly("a");
     }
 
     @Test
@@ -102,11 +102,11 @@ class SubscribersRestartTests {
             deliver(i, "b" + i);
             tasks.runAll();
         }
-        recorder.told.clear();
+        recorder.events.clear();
         deliver(1, "known");
         deliver(0, "forgotten");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("forgotten");
+        assertThat(recorder.events).containsExactly("forgotten");
     }
 
     @Test
@@ -118,6 +118,6 @@ class SubscribersRestartTests {
         assertThat(lost.sum()).isEqualTo(2);
         subscribers.runOn(next);
         next.runAll();
-        assertThat(recorder.told).containsExactly("t lost 2");
+        assertThat(recorder.events).containsExactly("t lost 2");
     }
 }

@@ -21,7 +21,7 @@ class SubscribersTests extends SubscribersFixture {
     @Test
     void slowListenersLeaveMemoryToOthersAndGiveItBack() {
         Subscribers subscribers = recorded(GossipConfig.DEFAULT);
-        Subscription other = subscribers.subscribe("t", DEAF);
+        Subscription other = subscribers.subscribe("t", NO_OP_LISTENER);
         String payload = "x".repeat(10_000);
         deliver(subscribers, payload);
         long one = memory.used();
@@ -44,13 +44,13 @@ class SubscribersTests extends SubscribersFixture {
         deliver(subscribers, "a", "b");
         deliver(subscribers, broadcast("other", "x"));
         deliver(subscribers, "c");
-        assertThat(recorder.told).isEmpty();
+        assertThat(recorder.events).isEmpty();
         assertThat(tasks.waiting).hasSize(1);
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "b", "c");
+        assertThat(recorder.events).containsExactly("a", "b", "c");
         deliver(subscribers, "d");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "b", "c", "d");
+        assertThat(recorder.events).containsExactly("a", "b", "c", "d");
     }
 
     @Test
@@ -60,8 +60,8 @@ class SubscribersTests extends SubscribersFixture {
         subscribers.subscribe("t", second);
         deliver(subscribers, "a");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a");
-        assertThat(second.told).containsExactly("a");
+        assertThat(recorder.events).containsExactly("a");
+        assertThat(second.events).containsExactly("a");
     }
 
     @Test
@@ -71,7 +71,7 @@ class SubscribersTests extends SubscribersFixture {
         subscribers.subscribe("t", recorder);
         deliver(subscribers, "whole");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("whole");
+        assertThat(recorder.events).containsExactly("whole");
     }
 
     @Test
@@ -80,10 +80,10 @@ class SubscribersTests extends SubscribersFixture {
         deliver(subscribers, "a", "b", "c", "d");
         assertThat(lost.sum()).isEqualTo(2);
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "b", "t lost 2");
+        assertThat(recorder.events).containsExactly("a", "b", "t lost 2");
         deliver(subscribers, "e");
         tasks.runAll();
-        assertThat(recorder.told).endsWith("t lost 2", "e");
+        assertThat(recorder.events).endsWith("t lost 2", "e");
     }
 
     @Test
@@ -91,10 +91,10 @@ class SubscribersTests extends SubscribersFixture {
         Subscribers subscribers = recorded(GossipConfigs.queue(100, 10));
         deliver(subscribers, "12345", "67890", "x");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("12345", "67890", "t lost 1");
+        assertThat(recorder.events).containsExactly("12345", "67890", "t lost 1");
         deliver(subscribers, "1234567890");
         tasks.runAll();
-        assertThat(recorder.told).endsWith("1234567890");
+        assertThat(recorder.events).endsWith("1234567890");
         assertThat(lost.sum()).isEqualTo(1);
     }
 
@@ -118,7 +118,7 @@ class SubscribersTests extends SubscribersFixture {
         });
         deliver(subscribers, "a", "b", "c");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "b", "t lost 1", "d", "t lost 1");
+        assertThat(recorder.events).containsExactly("a", "b", "t lost 1", "d", "t lost 1");
         assertThat(lost.sum()).isEqualTo(2);
     }
 
@@ -136,7 +136,7 @@ class SubscribersTests extends SubscribersFixture {
         });
         deliver(subscribers, "exception", "error", "undeclared", "fine");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("exception", "error", "undeclared", "fine");
+        assertThat(recorder.events).containsExactly("exception", "error", "undeclared", "fine");
     }
 
     /** As code of languages that know no checked exceptions. */
@@ -163,7 +163,7 @@ class SubscribersTests extends SubscribersFixture {
         tasks.runAll();
         deliver(subscribers, "b");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "b");
+        assertThat(recorder.events).containsExactly("a", "b");
     }
 
     @Test
@@ -177,8 +177,8 @@ class SubscribersTests extends SubscribersFixture {
         subscription.close();
         deliver(subscribers, "b");
         tasks.runAll();
-        assertThat(closing.told).isEmpty();
-        assertThat(recorder.told).containsExactly("a", "b");
+        assertThat(closing.events).isEmpty();
+        assertThat(recorder.events).containsExactly("a", "b");
     }
 
     @Test
@@ -188,7 +188,7 @@ class SubscribersTests extends SubscribersFixture {
         deliver(subscribers, "a", "lost");
         subscription.close();
         tasks.runAll();
-        assertThat(recorder.told).isEmpty();
+        assertThat(recorder.events).isEmpty();
     }
 
     @Test
@@ -203,7 +203,7 @@ class SubscribersTests extends SubscribersFixture {
         tasks.runAll();
         deliver(subscribers, "c");
         assertThat(tasks.waiting).isEmpty();
-        assertThat(recorder.told).containsExactly("a");
+        assertThat(recorder.events).containsExactly("a");
     }
 
     @Test
@@ -214,7 +214,7 @@ class SubscribersTests extends SubscribersFixture {
             @Override
             public void onBroadcast(Broadcast broadcast) {
                 recorder.onBroadcast(broadcast);
-                if (recorder.told.size() == 1) {
+                if (recorder.events.size() == 1) {
                     deliver(subscribers, "after the loss");
                 }
             }
@@ -227,14 +227,14 @@ class SubscribersTests extends SubscribersFixture {
         }));
         deliver(subscribers, "a", "b", "lost");
         tasks.runAll();
-        assertThat(recorder.told).containsExactly("a", "b", "t lost 1");
+        assertThat(recorder.events).containsExactly("a", "b", "t lost 1");
     }
 
     @Test
     void subscriberThatRacesWithTheLastUnsubscribeGetsAll() throws InterruptedException {
         Subscribers subscribers = subscribers(GossipConfig.DEFAULT);
         for (int round = 0; round < 2_000; round++) {
-            Subscription last = subscribers.subscribe("t", DEAF);
+            Subscription last = subscribers.subscribe("t", NO_OP_LISTENER);
             CountDownLatch together = new CountDownLatch(1);
             Thread leaver = new Thread(() -> {
                 together.countDown();
@@ -246,7 +246,7 @@ class SubscribersTests extends SubscribersFixture {
             leaver.join();
             deliver(subscribers, "round " + round);
             tasks.runAll();
-            assertThat(recorder.told).last().isEqualTo("round " + round);
+            assertThat(recorder.events).last().isEqualTo("round " + round);
             next.close();
         }
     }
@@ -255,7 +255,7 @@ class SubscribersTests extends SubscribersFixture {
     void topicsOfTheClusterAndEmptyOnesAreRefused() {
         Subscribers subscribers = subscribers(GossipConfig.DEFAULT);
         for (String topic : List.of("", "barrel_p2p:roster")) {
-            assertThatIllegalArgumentException().isThrownBy(() -> subscribers.subscribe(topic, DEAF));
+            assertThatIllegalArgumentException().isThrownBy(() -> subscribers.subscribe(topic, NO_OP_LISTENER));
         }
     }
 }

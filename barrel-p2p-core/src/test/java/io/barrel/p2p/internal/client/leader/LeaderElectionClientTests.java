@@ -20,10 +20,10 @@ class LeaderElectionClientTests {
 
     private final Claims claims = new Claims(() -> Optional.empty());
     private final LeaderElectionClient leaders = new LeaderElectionClient(claims);
-    private final List<Boolean> told = new ArrayList<>();
+    private final List<Boolean> notified = new ArrayList<>();
 
     private void listen() {
-        leaders.campaign("rollup").listen((@Nullable Leadership leadership) -> told.add(leadership != null));
+        leaders.campaign("rollup").listen((@Nullable Leadership leadership) -> notified.add(leadership != null));
     }
 
     private void start() {
@@ -40,10 +40,10 @@ class LeaderElectionClientTests {
     @Test
     void listenerAddedBeforeTheStartIsNotified() {
         listen();
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
         start();
         lead(1);
-        assertThat(told).containsExactly(false, true);
+        assertThat(notified).containsExactly(false, true);
     }
 
     @Test
@@ -55,7 +55,7 @@ class LeaderElectionClientTests {
         lead(1);
         assertThat(dropped).hasSize(1);
         start();
-        assertThat(told).containsExactly(false, true);
+        assertThat(notified).containsExactly(false, true);
     }
 
     @Test
@@ -65,6 +65,6 @@ class LeaderElectionClientTests {
         });
         listen();
         start();
-        assertThat(told).containsExactly(false);
+        assertThat(notified).containsExactly(false);
     }
 }

@@ -30,7 +30,7 @@ class InterruptibleRunTests {
                 },
                 (failed, failure) -> assertThat(failure.getMessage()).isNotNull());
         assertThat(result.kind()).isEqualTo(RunResult.Kind.FAILED);
-        assertThat(result.error()).endsWith("Unspeakable");
+        assertThat(result.error()).endsWith("UnprintableException");
     }
 
     @Test

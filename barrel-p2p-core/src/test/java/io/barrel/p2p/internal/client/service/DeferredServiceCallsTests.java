@@ -63,10 +63,10 @@ class DeferredServiceCallsTests {
 
     @Test
     void cancellingCancelsTheCallThatWasMade() {
-        AtomicInteger looks = new AtomicInteger();
+        AtomicInteger polls = new AtomicInteger();
         CompletableFuture<String> made = new CompletableFuture<>();
         CompletionStage<String> call =
-                early(service -> looks.incrementAndGet() < 5).call("shop", nothing(), TIMEOUT, (payload, left) -> made);
+                early(service -> polls.incrementAndGet() < 5).call("shop", nothing(), TIMEOUT, (payload, left) -> made);
         await().atMost(TIMEOUT).until(() -> made.getNumberOfDependents() > 0);
 
         call.toCompletableFuture().cancel(true);

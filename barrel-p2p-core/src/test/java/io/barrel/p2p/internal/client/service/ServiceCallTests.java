@@ -28,14 +28,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Which instances a call goes to. */
 class ServiceCallTests {
 
-    private final Asked asked = new Asked();
+    private final RecordingMessaging messaging = new RecordingMessaging();
 
     /** The last that was made. */
     @SuppressWarnings("NullAway.Init")
     private ServiceCall call;
 
     /** Remembers requests, which the test answers. */
-    private static final class Asked implements Messaging {
+    private static final class RecordingMessaging implements Messaging {
 
         private final List<String> nodes = new ArrayList<>();
         private final List<CompletableFuture<ByteBuffer>> replies = new ArrayList<>();
@@ -84,7 +84,7 @@ class ServiceCallTests {
                 .map(node -> new ServiceInstance("s", node, Map.of(), Instant.EPOCH))
                 .toList();
         call = new ServiceCall(
-                asked, instances, ByteBuffer.allocate(0), Map.of(), timeout, choice, repeatable, System::nanoTime);
+                messaging, instances, ByteBuffer.allocate(0), Map.of(), timeout, choice, repeatable, System::nanoTime);
         return call.start();
     }
 
@@ -96,23 +96,23 @@ class ServiceCallTests {
     @Test
     void instanceThatDidNotHandleItIsFollowedByAnother() {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
-        asked.fail(0, MessagingFailure.NO_HANDLER);
-        asked.fail(1, MessagingFailure.REJECTED);
-        asked.replies.get(2).complete(ByteBuffer.allocate(3));
+        messaging.fail(0, MessagingFailure.NO_HANDLER);
+        messaging.fail(1, MessagingFailure.REJECTED);
+        messaging.replies.get(2).complete(ByteBuffer.allocate(3));
         assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
-        assertThat(asked.nodes).containsExactlyInAnyOrder("a", "b", "c");
+        assertThat(messaging.nodes).containsExactlyInAnyOrder("a", "b", "c");
     }
 
     @Test
     void callThatMayHaveBeenHandledIsNotRepeated() {
         for (MessagingFailure failure :
                 List.of(MessagingFailure.UNREACHABLE, MessagingFailure.TIMEOUT, MessagingFailure.REMOTE_ERROR)) {
-            asked.nodes.clear();
-            asked.replies.clear();
+            messaging.nodes.clear();
+            messaging.replies.clear();
             CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
-            asked.fail(0, failure);
+            messaging.fail(0, failure);
             assertThat(call).isCompletedExceptionally();
-            assertThat(asked.nodes).hasSize(1);
+            assertThat(messaging.nodes).hasSize(1);
         }
     }
 
@@ -120,16 +120,16 @@ class ServiceCallTests {
     @EnumSource(names = {"UNREACHABLE", "OVERLOADED", "UNKNOWN_NODE"})
     void callThatWasNotSentGoesToAnother(MessagingFailure failure) {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
-        asked.fail(0, unsent(failure));
-        asked.replies.get(1).complete(ByteBuffer.allocate(3));
+        messaging.fail(0, unsent(failure));
+        messaging.replies.get(1).complete(ByteBuffer.allocate(3));
         assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
     }
 
     @Test
     void repeatableCallGoesToAnotherAlsoIfItMayHaveBeenHandled() {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, InstanceChoice.roundRobin(), true);
-        asked.fail(0, MessagingFailure.UNREACHABLE);
-        asked.replies.get(1).complete(ByteBuffer.allocate(3));
+        messaging.fail(0, MessagingFailure.UNREACHABLE);
+        messaging.replies.get(1).complete(ByteBuffer.allocate(3));
         assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
     }
 
@@ -137,24 +137,24 @@ class ServiceCallTests {
     @EnumSource(names = {"REMOTE_ERROR", "TOO_LARGE", "STOPPED"})
     void whatAnotherWouldAnswerLikewiseIsNotRepeated(MessagingFailure failure) {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, InstanceChoice.roundRobin(), true);
-        asked.fail(0, failure);
+        messaging.fail(0, failure);
         assertThat(call).isCompletedExceptionally();
-        assertThat(asked.nodes).hasSize(1);
+        assertThat(messaging.nodes).hasSize(1);
     }
 
     @Test
     void repeatableCallDoesNotWaitForASuspect() {
         CompletableFuture<ByteBuffer> reply = call(Duration.ofSeconds(5), 2, InstanceChoice.roundRobin(), true);
         call.onSuspected(NodeId.of("b@h"));
-        assertThat(asked.nodes).containsExactly("a");
+        assertThat(messaging.nodes).containsExactly("a");
 
         call.onSuspected(NodeId.of("a@h"));
-        assertThat(asked.replies.get(0)).isCancelled();
-        assertThat(asked.nodes).containsExactly("a", "b");
+        assertThat(messaging.replies.get(0)).isCancelled();
+        assertThat(messaging.nodes).containsExactly("a", "b");
 
         call.onSuspected(NodeId.of("b@h"));
         assertThat(reply).isNotDone();
-        asked.replies.get(1).complete(ByteBuffer.allocate(3));
+        messaging.replies.get(1).complete(ByteBuffer.allocate(3));
         assertThat(reply).isCompletedWithValue(ByteBuffer.allocate(3));
     }
 
@@ -164,7 +164,7 @@ class ServiceCallTests {
 
         call.onSuspected(NodeId.of("a@h"));
 
-        assertThat(asked.nodes).containsExactly("a");
+        assertThat(messaging.nodes).containsExactly("a");
         assertThat(reply).isNotDone();
     }
 
@@ -174,10 +174,10 @@ class ServiceCallTests {
                 call(Duration.ofSeconds(5), ServiceCall.MAX_TRIES + 5, InstanceChoice.roundRobin(), true);
         for (int i = 0; i < ServiceCall.MAX_TRIES; i++) {
             assertThat(call).isNotDone();
-            asked.fail(i, MessagingFailure.REJECTED);
+            messaging.fail(i, MessagingFailure.REJECTED);
         }
         assertThat(call).isCompletedExceptionally();
-        assertThat(asked.nodes).hasSize(ServiceCall.MAX_TRIES);
+        assertThat(messaging.nodes).hasSize(ServiceCall.MAX_TRIES);
     }
 
     @Test
@@ -189,7 +189,7 @@ class ServiceCallTests {
             return instances.get(0);
         };
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5), 3, once, false);
-        asked.fail(0, MessagingFailure.REJECTED);
+        messaging.fail(0, MessagingFailure.REJECTED);
         assertThat(call)
                 .failsWithin(Duration.ZERO)
                 .withThrowableOfType(ExecutionException.class)
@@ -200,17 +200,17 @@ class ServiceCallTests {
     void allRefuse() {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
         for (int i = 0; i < 3; i++) {
-            asked.fail(i, MessagingFailure.NO_HANDLER);
+            messaging.fail(i, MessagingFailure.NO_HANDLER);
         }
         assertThat(call).isCompletedExceptionally();
-        assertThat(asked.nodes).hasSize(3);
+        assertThat(messaging.nodes).hasSize(3);
     }
 
     @Test
     void cancelledCallCancelsItsRequestAndTriesNobodyElse() {
         CompletableFuture<ByteBuffer> call = call(Duration.ofSeconds(5));
         call.cancel(true);
-        assertThat(asked.replies.get(0)).isCancelled();
-        assertThat(asked.nodes).hasSize(1);
+        assertThat(messaging.replies.get(0)).isCancelled();
+        assertThat(messaging.nodes).hasSize(1);
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** What happens to a stream whose application is interrupted. */
 class BlockingStreamTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final ManualStreamChannel channel = new ManualStreamChannel();
 
@@ -76,11 +76,11 @@ class BlockingStreamTests {
         CompletableFuture<Integer> second = readElsewhere(in);
 
         channel.reads.get(0).complete(List.of(ByteBuffer.wrap(new byte[] {1})));
-        assertThat(first).succeedsWithin(PATIENCE).isEqualTo(1);
+        assertThat(first).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(1);
         await().until(() -> channel.reads.size() == 2);
         channel.reads.get(1).complete(List.of(ByteBuffer.wrap(new byte[] {2})));
 
-        assertThat(second).succeedsWithin(PATIENCE).isEqualTo(2);
+        assertThat(second).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(2);
         assertThat(channel.returned).hasSize(1);
     }
 

@@ -14,7 +14,7 @@ class StreamPublisherTests {
     private final List<String> signals = new ArrayList<>();
 
     /** Notes its signals, and fails at the second buffer. */
-    private final class Noting implements Flow.Subscriber<ByteBuffer> {
+    private final class RecordingSubscriber implements Flow.Subscriber<ByteBuffer> {
 
         @Override
         public void onSubscribe(Flow.Subscription subscription) {
@@ -44,7 +44,7 @@ class StreamPublisherTests {
 
     @Test
     void subscriberHasItsSubscriptionBeforeAnythingElse() {
-        new StreamPublisher(channel).subscribe(new Noting());
+        new StreamPublisher(channel).subscribe(new RecordingSubscriber());
         channel.reads.get(0).complete(List.of(ByteBuffer.allocate(1)));
 
         assertThat(signals).containsExactly("subscribed", "next 1");
@@ -52,7 +52,7 @@ class StreamPublisherTests {
 
     @Test
     void failureOfASubscriberResetsTheStream() {
-        new StreamPublisher(channel).subscribe(new Noting());
+        new StreamPublisher(channel).subscribe(new RecordingSubscriber());
         channel.reads.get(0).complete(List.of(ByteBuffer.allocate(2), ByteBuffer.allocate(1)));
 
         assertThat(signals).containsExactly("subscribed", "next 2");

@@ -35,17 +35,17 @@ class AddressMonitorTests {
     private String host = FIRST.host();
 
     private SelfAddress start(boolean chosen) {
-        SelfAddress own = new SelfAddress(new Peer(SELF, FIRST), chosen);
+        SelfAddress selfAddress = new SelfAddress(new Peer(SELF, FIRST), chosen);
         new AddressMonitor(
-                        own,
+                        selfAddress,
                         this::addresses,
                         links,
                         () -> 2,
                         loop,
                         Runnable::run,
-                        () -> moves.add(own.self().address()))
+                        () -> moves.add(selfAddress.self().address()))
                 .start();
-        return own;
+        return selfAddress;
     }
 
     private LocalAddresses addresses() {
@@ -60,14 +60,14 @@ class AddressMonitorTests {
         }
     }
 
-    private void link(PeerAddress told, PeerAddress seen) {
-        Session session = new Session(1, 1, List.of(), told, 1, 0, 64, "default", Map.of(), seen, false);
+    private void link(PeerAddress announced, PeerAddress seen) {
+        Session session = new Session(1, 1, List.of(), announced, 1, 0, 64, "default", Map.of(), seen, false);
         links.linkUp(FakeLink.from(NodeId.of("peer@test"), session), null);
     }
 
     @Test
     void nodeMovesWithItsHost() {
-        SelfAddress own = start(false);
+        SelfAddress selfAddress = start(false);
         loop.advance(60_000);
         assertThat(moves).isEmpty();
 
@@ -75,7 +75,7 @@ class AddressMonitorTests {
         loop.advance(AddressMonitor.PERIOD + AddressMonitor.SHORT_PERIOD);
 
         assertThat(moves).containsExactly(new PeerAddress("10.0.0.8", 9_100));
-        assertThat(own.self().address()).isEqualTo(moves.get(0));
+        assertThat(selfAddress.self().address()).isEqualTo(moves.get(0));
     }
 
     @Test

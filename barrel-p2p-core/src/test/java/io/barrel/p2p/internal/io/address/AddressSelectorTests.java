@@ -19,7 +19,7 @@ class AddressSelectorTests {
     private String advertised = "127.0.0.1";
 
     /** One scan, as the node runs one every few seconds. */
-    private String look() {
+    private String scan() {
         choice.check(advertised, LocalAddresses.of(cards, routes)).ifPresent(host -> advertised = host);
         return advertised;
     }
@@ -33,24 +33,24 @@ class AddressSelectorTests {
     private void wired() throws UnknownHostException {
         card("eth0", Kind.CARD, "192.168.1.7");
         routes.add(new DefaultRoute("eth0", false, 100, null));
-        assertThat(look()).isEqualTo("192.168.1.7");
+        assertThat(scan()).isEqualTo("192.168.1.7");
     }
 
     @Test
     void networkThatComesUpAfterTheStartIsTakenAtOnce() throws UnknownHostException {
-        assertThat(look()).isEqualTo("127.0.0.1");
+        assertThat(scan()).isEqualTo("127.0.0.1");
         wired();
     }
 
     @Test
     void dockerIsUpBeforeTheNetwork() throws UnknownHostException {
         card("docker0", Kind.INNER, "172.17.0.1");
-        assertThat(look()).isEqualTo("172.17.0.1");
+        assertThat(scan()).isEqualTo("172.17.0.1");
 
         card("eth0", Kind.CARD, "192.168.1.7");
-        assertThat(look()).isEqualTo("172.17.0.1");
+        assertThat(scan()).isEqualTo("172.17.0.1");
         assertThat(choice.hasCandidate()).isTrue();
-        assertThat(look()).isEqualTo("192.168.1.7");
+        assertThat(scan()).isEqualTo("192.168.1.7");
         assertThat(choice.hasCandidate()).isFalse();
     }
 
@@ -59,8 +59,8 @@ class AddressSelectorTests {
         wired();
         card("eth0", Kind.CARD, "192.168.1.8");
 
-        assertThat(look()).isEqualTo("192.168.1.7");
-        assertThat(look()).isEqualTo("192.168.1.8");
+        assertThat(scan()).isEqualTo("192.168.1.7");
+        assertThat(scan()).isEqualTo("192.168.1.8");
     }
 
     @Test
@@ -69,9 +69,9 @@ class AddressSelectorTests {
         card("docker0", Kind.INNER, "172.17.0.1");
         cards.removeIf(card -> card.name().equals("eth0"));
 
-        assertThat(List.of(look(), look(), look())).containsOnly("192.168.1.7");
+        assertThat(List.of(scan(), scan(), scan())).containsOnly("192.168.1.7");
         cards.clear();
-        assertThat(List.of(look(), look(), look())).containsOnly("192.168.1.7");
+        assertThat(List.of(scan(), scan(), scan())).containsOnly("192.168.1.7");
     }
 
     @Test
@@ -81,13 +81,13 @@ class AddressSelectorTests {
         List<HostInterface> all = List.copyOf(cards);
 
         cards.removeIf(card -> card.name().equals("eth0"));
-        look();
+        scan();
         cards.clear();
         cards.addAll(all);
-        look();
+        scan();
         cards.removeIf(card -> card.name().equals("eth0"));
 
-        assertThat(look()).isEqualTo("192.168.1.7");
+        assertThat(scan()).isEqualTo("192.168.1.7");
     }
 
     @Test
@@ -97,7 +97,7 @@ class AddressSelectorTests {
         card("eth1", Kind.CARD, "10.0.0.7");
         routes.add(new DefaultRoute("eth1", false, 100, null));
 
-        assertThat(List.of(look(), look(), look())).containsOnly("192.168.1.7");
+        assertThat(List.of(scan(), scan(), scan())).containsOnly("192.168.1.7");
     }
 
     @Test
@@ -106,10 +106,10 @@ class AddressSelectorTests {
         card("eth1", Kind.CARD, "10.0.0.7");
         advertised = "10.0.0.7";
         choice.onObserved(advertised);
-        assertThat(List.of(look(), look(), look())).containsOnly("10.0.0.7");
+        assertThat(List.of(scan(), scan(), scan())).containsOnly("10.0.0.7");
 
         cards.removeIf(card -> card.name().equals("eth1"));
-        look();
-        assertThat(look()).isEqualTo("192.168.1.7");
+        scan();
+        assertThat(scan()).isEqualTo("192.168.1.7");
     }
 }

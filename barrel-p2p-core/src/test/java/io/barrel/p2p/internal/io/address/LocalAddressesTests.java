@@ -147,8 +147,8 @@ class LocalAddressesTests {
         String temporary = "20010db8000000000000000000000002 02 40 00 01     eth0";
         String deprecated = "20010db8000000000000000000000001 02 40 00 21     eth0";
         String stable = "20010db8000000000000000000000003 02 40 00 00     eth0";
-        Map<String, Lifetime> lasting = HostInterface.lifetime(List.of(temporary, deprecated, stable, "nonsense"));
-        List<HostInterface.Address> addresses = lasting.entrySet().stream()
+        Map<String, Lifetime> lifetimes = HostInterface.lifetime(List.of(temporary, deprecated, stable, "nonsense"));
+        List<HostInterface.Address> addresses = lifetimes.entrySet().stream()
                 .map(of -> new HostInterface.Address(
                         inet("2001:db8::" + of.getKey().charAt(31)), 64, of.getValue()))
                 .toList();
@@ -200,9 +200,9 @@ class LocalAddressesTests {
         assertThat(LocalAddresses.hostname(Map.of())).isNotBlank();
     }
 
-    private static List<HostInterface.Address> without(List<HostInterface.Address> addresses, Lifetime lasting) {
+    private static List<HostInterface.Address> without(List<HostInterface.Address> addresses, Lifetime lifetimes) {
         return addresses.stream()
-                .filter(address -> address.lifetime() != lasting)
+                .filter(address -> address.lifetime() != lifetimes)
                 .toList();
     }
 

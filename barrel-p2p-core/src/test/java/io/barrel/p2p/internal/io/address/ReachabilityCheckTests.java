@@ -21,17 +21,17 @@ class ReachabilityCheckTests {
     private static final PeerAddress NAT = new PeerAddress("203.0.113.5", 41002);
 
     private final ReachabilityCheck doubts = new ReachabilityCheck();
-    private final List<Observation> sights = new ArrayList<>();
-    private Set<String> own = Set.of("172.17.0.2");
+    private final List<Observation> observations = new ArrayList<>();
+    private Set<String> localAddresses = Set.of("172.17.0.2");
     private PeerAddress advertised = INSIDE;
     private boolean alone;
 
     private void dialled(String peer, @Nullable PeerAddress seen) {
-        sights.add(new Observation(node(peer), false, seen));
+        observations.add(new Observation(node(peer), false, seen));
     }
 
     private void dialledBy(String peer, @Nullable PeerAddress at) {
-        sights.add(new Observation(node(peer), true, at));
+        observations.add(new Observation(node(peer), true, at));
     }
 
     private static NodeId node(String name) {
@@ -41,8 +41,8 @@ class ReachabilityCheckTests {
     /** What becomes of it in a while, without the checks at which nothing happened. */
     private List<Step> steps() {
         List<Step> steps = new ArrayList<>();
-        for (int look = 0; look < 30; look++) {
-            steps.add(doubts.check(advertised, sights, alone, own::contains));
+        for (int round = 0; round < 30; round++) {
+            steps.add(doubts.check(advertised, observations, alone, localAddresses::contains));
         }
         steps.removeIf(Step.Wait.class::isInstance);
         return steps;
@@ -62,8 +62,8 @@ class ReachabilityCheckTests {
     @Test
     void peersHaveTimeToDialBeforeTheyAreAsked() {
         dialled("a", NAT);
-        for (int look = 0; look < ReachabilityCheck.CHECKS_PER_STEP; look++) {
-            assertThat(doubts.check(advertised, sights, alone, own::contains)).isEqualTo(new Step.Wait());
+        for (int round = 0; round < ReachabilityCheck.CHECKS_PER_STEP; round++) {
+            assertThat(doubts.check(advertised, observations, alone, localAddresses::contains)).isEqualTo(new Step.Wait());
         }
 
         dialledBy("b", INSIDE);
@@ -77,7 +77,7 @@ class ReachabilityCheckTests {
         dialledBy("b", INSIDE);
         assertThat(steps()).isEmpty();
 
-        sights.remove(1);
+        observations.remove(1);
 
         assertThat(steps()).isEmpty();
     }
@@ -132,34 +132,34 @@ class ReachabilityCheckTests {
         assertThat(steps()).isEmpty();
 
         advertised = new PeerAddress("typo.example", 9100);
-        sights.clear();
+        observations.clear();
         dialled("a", NAT);
         assertThat(steps()).containsExactly(new Step.RequestDialBack(node("a")), new Step.Warn(NAT));
     }
 
     @Test
     void otherAddressOfTheHostOnWhichPeersAgreeIsTaken() {
-        own = Set.of("172.17.0.2", "10.0.0.7");
+        localAddresses = Set.of("172.17.0.2", "10.0.0.7");
         dialled("a", new PeerAddress("10.0.0.7", 9100));
         dialled("b", new PeerAddress("10.0.0.7", 9100));
 
-        assertThat(doubts.check(advertised, sights, false, own::contains)).isEqualTo(new Step.Move("10.0.0.7"));
+        assertThat(doubts.check(advertised, observations, false, localAddresses::contains)).isEqualTo(new Step.Move("10.0.0.7"));
     }
 
     @Test
     void onePeerDecidesOnlyIfThereIsNoOther() {
-        own = Set.of("172.17.0.2", "10.0.0.7");
+        localAddresses = Set.of("172.17.0.2", "10.0.0.7");
         dialled("a", new PeerAddress("10.0.0.7", 9100));
-        assertThat(doubts.check(advertised, sights, false, own::contains)).isEqualTo(new Step.Wait());
+        assertThat(doubts.check(advertised, observations, false, localAddresses::contains)).isEqualTo(new Step.Wait());
 
         alone = true;
 
-        assertThat(doubts.check(advertised, sights, true, own::contains)).isEqualTo(new Step.Move("10.0.0.7"));
+        assertThat(doubts.check(advertised, observations, true, localAddresses::contains)).isEqualTo(new Step.Move("10.0.0.7"));
     }
 
     @Test
     void peersInTwoNetworksOfTheHostLeaveItsAddressAlone() {
-        own = Set.of("172.17.0.2", "10.0.0.7");
+        localAddresses = Set.of("172.17.0.2", "10.0.0.7");
         dialled("a", new PeerAddress("10.0.0.7", 9100));
         dialled("b", INSIDE);
 
@@ -168,7 +168,7 @@ class ReachabilityCheckTests {
 
     @Test
     void otherFamilyIsTakenOnlyIfTheAddressCannotBeDialled() {
-        own = Set.of("172.17.0.2", "fd00:0:0:0:0:0:0:7");
+        localAddresses = Set.of("172.17.0.2", "fd00:0:0:0:0:0:0:7");
         alone = true;
         dialled("a", new PeerAddress("fd00:0:0:0:0:0:0:7", 9100));
 

@@ -52,15 +52,15 @@ class DiscoveryChainTests {
     void loneNodeIsOnlyAdvisedSettingsThatAreMissingAndWouldHelp() {
         Path data = Path.of("data");
         Path shared = Path.of("shared").toAbsolutePath();
-        FileDiscovery own = new FileDiscovery(data.resolve("discovery"));
+        FileDiscovery local = new FileDiscovery(data.resolve("discovery"));
 
-        assertThat(new DiscoveryChain(List.of(own)).adviceWhenAlone(data))
+        assertThat(new DiscoveryChain(List.of(local)).adviceWhenAlone(data))
                 .isEqualTo("barrel.p2p.contact-nodes or barrel.p2p.discovery.dir would let it find others");
         assertThat(new DiscoveryChain(List.of()).adviceWhenAlone(data))
                 .isEqualTo("barrel.p2p.contact-nodes would let it find others");
         assertThat(new DiscoveryChain(List.of(new FileDiscovery(shared))).adviceWhenAlone(data))
                 .isEqualTo("it goes on looking in the directory " + shared);
-        assertThat(new DiscoveryChain(List.of(first, own)).adviceWhenAlone(data))
+        assertThat(new DiscoveryChain(List.of(first, local)).adviceWhenAlone(data))
                 .isEqualTo("it goes on looking in the backend 'first'");
     }
 
@@ -143,16 +143,16 @@ class DiscoveryChainTests {
 
     @Test
     void backendThatNeverReturnsCostsTheOthersNothingButAMoment() throws InterruptedException {
-        CountDownLatch asked = new CountDownLatch(1);
+        CountDownLatch called = new CountDownLatch(1);
         CountDownLatch never = new CountDownLatch(1);
         first.meanwhile = () -> {
-            asked.countDown();
+            called.countDown();
             awaitUninterruptibly(never);
         };
         second.contacts = List.of(contact(2));
         Thread hanging = new Thread(chain::contacts);
         hanging.start();
-        asked.await();
+        called.await();
 
         assertThat(chain.contacts()).containsExactly(contact(2));
 

@@ -113,7 +113,7 @@ class DnsDiscoveryTests {
 
     @Test
     void serverThatTalksNonsenseIsAFailureThatNamesTheService() {
-        server.talkNonsense();
+        server.sendGarbage();
         DnsDiscovery discovery = discovery("dns:" + SERVICE);
 
         assertThatIOException().isThrownBy(discovery::contacts).withMessageContaining("'" + SERVICE + "'");

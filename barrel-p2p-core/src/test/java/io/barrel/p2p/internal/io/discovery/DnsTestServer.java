@@ -24,7 +24,7 @@ final class DnsTestServer implements AutoCloseable {
     private final DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     private final Map<String, List<SrvRecord>> records = new ConcurrentHashMap<>();
     private final Thread thread = new Thread(this::serve, "dns-test-server");
-    private volatile boolean talksNonsense;
+    private volatile boolean sendsGarbage;
 
     DnsTestServer() throws SocketException {
         thread.setDaemon(true);
@@ -39,8 +39,8 @@ final class DnsTestServer implements AutoCloseable {
         records.put(name, List.of(found));
     }
 
-    void talkNonsense() {
-        talksNonsense = true;
+    void sendGarbage() {
+        sendsGarbage = true;
     }
 
     private void serve() {
@@ -73,10 +73,10 @@ final class DnsTestServer implements AutoCloseable {
         out.write(query, 0, 2);
         out.writeShort(found == null ? 0x8583 : 0x8580);
         out.writeShort(1);
-        out.writeShort(talksNonsense ? 7 : found == null ? 0 : found.size());
+        out.writeShort(sendsGarbage ? 7 : found == null ? 0 : found.size());
         out.writeInt(0);
         out.write(query, HEADER, questionEnd - HEADER);
-        if (talksNonsense) {
+        if (sendsGarbage) {
             out.write(new byte[] {(byte) 0xC0, (byte) 0xFF, 63, 1, 2, 3});
         } else if (found != null) {
             for (SrvRecord record : found) {

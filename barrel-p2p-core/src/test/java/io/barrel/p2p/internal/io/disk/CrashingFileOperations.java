@@ -74,7 +74,7 @@ public final class CrashingFileOperations implements FileOperations {
     }
 
     /** Never dies. */
-    public static SecureFiles immortal() {
+    public static SecureFiles neverCrashing() {
         return files(Integer.MAX_VALUE, Death.KILLED, 0);
     }
 

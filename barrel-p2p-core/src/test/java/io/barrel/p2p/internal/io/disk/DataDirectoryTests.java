@@ -358,13 +358,13 @@ class DataDirectoryTests {
     }
 
     private static DataDirectory open(Path path) {
-        return DataDirectory.open(path, CrashingFileOperations.immortal());
+        return DataDirectory.open(path, CrashingFileOperations.neverCrashing());
     }
 
-    private static void refused(ThrowingCallable attempt, Kind kind, String... saying) {
+    private static void refused(ThrowingCallable attempt, Kind kind, String... messageParts) {
         assertThatExceptionOfType(NodeStartException.class).isThrownBy(attempt).satisfies(e -> {
             assertThat(e.kind()).isEqualTo(kind);
-            assertThat(saying).allSatisfy(part -> assertThat(e.getMessage()).contains(part));
+            assertThat(messageParts).allSatisfy(part -> assertThat(e.getMessage()).contains(part));
             assertThat(e.remedy()).isNotBlank();
         });
     }

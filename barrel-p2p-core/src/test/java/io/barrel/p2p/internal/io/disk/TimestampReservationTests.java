@@ -24,7 +24,7 @@ class TimestampReservationTests {
     private Path path;
 
     private DataDirectory open() {
-        return DataDirectory.open(path, CrashingFileOperations.immortal());
+        return DataDirectory.open(path, CrashingFileOperations.neverCrashing());
     }
 
     private HybridClock clock() {

@@ -56,12 +56,12 @@ class AuthStatisticsTests {
 
     @Test
     void aConnectionToOneselfIsNoHandshake() {
-        List<HandshakeReport> heard = new ArrayList<>();
-        statistics.addListener(heard::add);
+        List<HandshakeReport> received = new ArrayList<>();
+        statistics.addListener(received::add);
         statistics.record(report(true, AuthFailure.SELF, 1));
         assertThat(statistics.incoming()).isEqualTo(new AuthStatus.Attempts(0, 0));
         assertThat(statistics.failures(AuthFailure.SELF)).isZero();
-        assertThat(heard).isEmpty();
+        assertThat(received).isEmpty();
     }
 
     @Test
@@ -79,8 +79,8 @@ class AuthStatisticsTests {
 
     @Test
     void listenersGetEveryHandshakeUntilTheyAreRemoved() {
-        List<HandshakeReport> heard = new ArrayList<>();
-        Consumer<HandshakeReport> listener = heard::add;
+        List<HandshakeReport> received = new ArrayList<>();
+        Consumer<HandshakeReport> listener = received::add;
         statistics.addListener(report -> {
             throw new IllegalStateException("thrown on purpose");
         });
@@ -89,7 +89,7 @@ class AuthStatisticsTests {
         statistics.record(report);
         statistics.removeListener(listener);
         statistics.record(report(true, null, 3));
-        assertThat(heard).containsExactly(report);
+        assertThat(received).containsExactly(report);
         assertThat(statistics.incoming().ok()).isEqualTo(1);
     }
 

@@ -19,11 +19,11 @@ class IdleDetectorFuzzTests {
         while (random.hasMore()) {
             long passed = random.nextInt(4) == 0 ? 1 + random.nextInt(100_000) : liveness.tickMillis();
             boolean late = passed > 2 * liveness.tickMillis();
-            boolean heard = random.nextInt(4) == 0;
+            boolean hasReceived = random.nextInt(4) == 0;
             now += passed;
-            received += heard ? 1 + random.nextInt(9) : 0;
-            silent = heard ? 0 : silent + 1;
-            inTime = heard || late ? 0 : inTime + 1;
+            received += hasReceived ? 1 + random.nextInt(9) : 0;
+            silent = hasReceived ? 0 : silent + 1;
+            inTime = hasReceived || late ? 0 : inTime + 1;
             boolean lost = liveness.tick(now, received);
             if (lost) {
                 assertThat(silent).isGreaterThanOrEqualTo(IdleDetector.TICKS_PER_TIMEOUT);

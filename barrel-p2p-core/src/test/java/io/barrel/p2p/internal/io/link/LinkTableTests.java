@@ -25,7 +25,7 @@ class LinkTableTests {
             new DialFailure(DialFailure.Kind.AUTHENTICATION, AuthFailure.KEY_MISMATCH, "key_mismatch");
 
     private final ManualLoop loop = new ManualLoop();
-    private final RecordingOwner story = new RecordingOwner();
+    private final RecordingOwner recorder = new RecordingOwner();
 
     @Test
     void firstLinkIsReported() {
@@ -33,7 +33,7 @@ class LinkTableTests {
 
         table.linkUp(inbound(1, LARGE), null);
 
-        assertThat(story.lines).containsExactly("linked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test");
         assertThat(table.accepts(table.link(LARGE).orElseThrow())).isTrue();
     }
 
@@ -44,8 +44,8 @@ class LinkTableTests {
         table.connect(peer(LARGE));
         table.connect(peer(LARGE));
 
-        assertThat(story.dials).hasSize(1);
-        assertThat(story.dials.get(0).racing()).isFalse();
+        assertThat(recorder.dials).hasSize(1);
+        assertThat(recorder.dials.get(0).racing()).isFalse();
     }
 
     @Test
@@ -55,8 +55,8 @@ class LinkTableTests {
 
         table.connect(peer(LARGE));
 
-        assertThat(story.lines).containsExactly("linked z@test", "linked z@test");
-        assertThat(story.dials).isEmpty();
+        assertThat(recorder.lines).containsExactly("linked z@test", "linked z@test");
+        assertThat(recorder.dials).isEmpty();
     }
 
     @Test
@@ -72,10 +72,10 @@ class LinkTableTests {
                 table.linkUp(smallFirst ? dialledByLarge : dialledBySmall, null);
 
                 assertThat(table.link(other)).containsSame(dialledBySmall);
-                assertThat(story.lines.get(0)).isEqualTo("linked " + other);
-                assertThat(story.lines.subList(1, story.lines.size()))
+                assertThat(recorder.lines.get(0)).isEqualTo("linked " + other);
+                assertThat(recorder.lines.subList(1, recorder.lines.size()))
                         .isEqualTo(smallFirst ? List.of() : List.of("replaced " + other));
-                story.lines.clear();
+                recorder.lines.clear();
             }
         }
     }
@@ -111,7 +111,7 @@ class LinkTableTests {
 
         table.linkDown(loser, new LinkEnd(LinkEnd.By.PEER, CloseReason.SUPERSEDED));
 
-        assertThat(story.lines).containsExactly("linked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test");
         assertThat(table.accepts(loser)).isFalse();
         loop.advance(DrainingLinks.GRACE_MILLIS);
         assertThat(loser.closed).isNull();
@@ -138,7 +138,7 @@ class LinkTableTests {
         FakeLink reborn = new FakeLink(2, LARGE, false, 2, 0);
         table.linkUp(reborn, null);
 
-        assertThat(story.lines)
+        assertThat(recorder.lines)
                 .containsExactly("linked z@test", "unlinked z@test LOST STALE_INCARNATION", "linked z@test");
         assertThat(old.closed).isEqualTo(CloseReason.STALE_INCARNATION);
         assertThat(table.accepts(old)).isFalse();
@@ -168,14 +168,14 @@ class LinkTableTests {
 
         table.linkDown(link, LOST);
         table.send(LARGE, frame(7));
-        DialRequest redial = story.dials.get(0);
+        DialRequest redial = recorder.dials.get(0);
         FakeLink next = new FakeLink(2, LARGE, true, 1, 0);
         table.linkUp(next, redial);
 
         assertThat(redial.racing()).isTrue();
         assertThat(redial.replaces()).isEqualTo(1);
         assertThat(redial.timeoutMillis()).isEqualTo(1_000);
-        assertThat(story.lines).containsExactly("linked z@test", "relinked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test", "relinked z@test");
         assertThat(next.sent).extracting(Frame::protocol).containsExactly(7);
         assertThat(next.watched).isTrue();
     }
@@ -189,7 +189,7 @@ class LinkTableTests {
             table.linkUp(link, null);
             table.watch(LARGE, true);
             table.linkDown(link, LOST);
-            DialRequest redial = story.dials.get(story.dials.size() - 1);
+            DialRequest redial = recorder.dials.get(recorder.dials.size() - 1);
             assertThat(redial.timeoutMillis()).isEqualTo(rttAndBound[1]);
             table.dialFailed(redial, new DialFailure(DialFailure.Kind.UNREACHABLE, null, "nothing answered"));
         }
@@ -204,11 +204,11 @@ class LinkTableTests {
             table.watch(LARGE, true);
             table.linkDown(link, LOST);
 
-            table.dialFailed(story.dials.remove(0), failure);
+            table.dialFailed(recorder.dials.remove(0), failure);
 
-            assertThat(story.lines.get(1))
+            assertThat(recorder.lines.get(1))
                     .isEqualTo("unlinked z@test LOST NONE" + (failure.equals(REFUSED) ? " refused" : ""));
-            story.lines.clear();
+            recorder.lines.clear();
         }
     }
 
@@ -220,8 +220,8 @@ class LinkTableTests {
 
         table.linkDown(link, LOST);
 
-        assertThat(story.dials).isEmpty();
-        assertThat(story.lines).containsExactly("linked z@test", "unlinked z@test LOST IDLE");
+        assertThat(recorder.dials).isEmpty();
+        assertThat(recorder.lines).containsExactly("linked z@test", "unlinked z@test LOST IDLE");
     }
 
     @Test
@@ -233,8 +233,8 @@ class LinkTableTests {
 
         table.linkDown(link, new LinkEnd(LinkEnd.By.PEER, CloseReason.SHUTDOWN));
 
-        assertThat(story.dials).isEmpty();
-        assertThat(story.lines).containsExactly("linked z@test", "unlinked z@test PEER SHUTDOWN");
+        assertThat(recorder.dials).isEmpty();
+        assertThat(recorder.lines).containsExactly("linked z@test", "unlinked z@test PEER SHUTDOWN");
     }
 
     @Test
@@ -247,10 +247,10 @@ class LinkTableTests {
 
         FakeLink theirs = new FakeLink(2, LARGE, false, 1, 1);
         table.linkUp(theirs, null);
-        table.dialFailed(story.dials.get(0), UNREACHABLE);
+        table.dialFailed(recorder.dials.get(0), UNREACHABLE);
 
         assertThat(table.link(LARGE)).containsSame(theirs);
-        assertThat(story.lines).containsExactly("linked z@test", "relinked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test", "relinked z@test");
     }
 
     @Test
@@ -259,9 +259,9 @@ class LinkTableTests {
         table.connect(peer(LARGE));
         table.linkUp(inbound(1, LARGE), null);
 
-        table.dialFailed(story.dials.get(0), UNREACHABLE);
+        table.dialFailed(recorder.dials.get(0), UNREACHABLE);
 
-        assertThat(story.lines).containsExactly("linked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test");
     }
 
     @Test
@@ -269,11 +269,11 @@ class LinkTableTests {
         LinkTable table = tableOf(SMALL);
         table.connect(peer(LARGE));
 
-        table.dialFailed(story.dials.get(0), UNREACHABLE);
+        table.dialFailed(recorder.dials.get(0), UNREACHABLE);
 
-        assertThat(story.lines).containsExactly("connectFailed z@test");
+        assertThat(recorder.lines).containsExactly("connectFailed z@test");
         table.connect(peer(LARGE));
-        assertThat(story.dials).hasSize(2);
+        assertThat(recorder.dials).hasSize(2);
     }
 
     @Test
@@ -300,10 +300,10 @@ class LinkTableTests {
         table.connect(peer(LARGE), route);
         table.connect(peer(LARGE), route);
 
-        assertThat(story.dials).hasSize(1);
-        assertThat(story.dials.get(0).route()).contains(route);
-        table.dialFailed(story.dials.get(0), UNREACHABLE);
-        assertThat(story.lines).containsExactly("connectFailed z@test");
+        assertThat(recorder.dials).hasSize(1);
+        assertThat(recorder.dials.get(0).route()).contains(route);
+        table.dialFailed(recorder.dials.get(0), UNREACHABLE);
+        assertThat(recorder.lines).containsExactly("connectFailed z@test");
     }
 
     @Test
@@ -313,12 +313,12 @@ class LinkTableTests {
 
         table.connect(peer(LARGE));
         table.connect(peer(LARGE), route);
-        assertThat(story.dials).hasSize(2);
-        table.dialFailed(story.dials.get(0), UNREACHABLE);
-        assertThat(story.lines).isEmpty();
-        table.linkUp(dialled(3, LARGE), story.dials.get(1));
+        assertThat(recorder.dials).hasSize(2);
+        table.dialFailed(recorder.dials.get(0), UNREACHABLE);
+        assertThat(recorder.lines).isEmpty();
+        table.linkUp(dialled(3, LARGE), recorder.dials.get(1));
 
-        assertThat(story.lines).containsExactly("linked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test");
     }
 
     @Test
@@ -331,8 +331,8 @@ class LinkTableTests {
 
         table.connect(peer(LARGE), new Route(List.of(SMALL, NodeId.of("m@test"), LARGE)));
 
-        assertThat(story.dials).hasSize(1);
-        assertThat(story.dials.get(0).route()).isEmpty();
+        assertThat(recorder.dials).hasSize(1);
+        assertThat(recorder.dials.get(0).route()).isEmpty();
     }
 
     @Test
@@ -342,11 +342,11 @@ class LinkTableTests {
         table.linkUp(relayed, null);
 
         table.renew(SMALL);
-        DialRequest dial = story.dials.get(0);
+        DialRequest dial = recorder.dials.get(0);
         assertThat(dial.replaces()).isEqualTo(7);
         table.linkUp(dialled(8, SMALL), dial);
 
-        assertThat(story.lines).containsExactly("linked a@test", "replaced a@test");
+        assertThat(recorder.lines).containsExactly("linked a@test", "replaced a@test");
         assertThat(table.link(SMALL)).map(Link::id).contains(8L);
     }
 
@@ -356,14 +356,14 @@ class LinkTableTests {
         table.linkUp(inbound(7, LARGE), null);
 
         table.renew(LARGE);
-        table.dialFailed(story.dials.get(0), UNREACHABLE);
+        table.dialFailed(recorder.dials.get(0), UNREACHABLE);
 
-        assertThat(story.lines).containsExactly("linked z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test");
         assertThat(table.link(LARGE)).isPresent();
     }
 
     private LinkTable tableOf(NodeId self) {
-        return new LinkTable(self, LinkConfig.DEFAULT, loop, story);
+        return new LinkTable(self, LinkConfig.DEFAULT, loop, recorder);
     }
 
     private static FakeLink dialled(long id, NodeId peer) {
@@ -387,7 +387,7 @@ class LinkTableTests {
             table.send(LARGE, mebibyte);
         }
         FakeLink next = new FakeLink(2, LARGE, true, 1, 0);
-        table.linkUp(next, story.dials.get(0));
+        table.linkUp(next, recorder.dials.get(0));
 
         assertThat(next.sent).hasSize(4);
         assertThat(table.framesDropped()).isEqualTo(2);
@@ -412,8 +412,8 @@ class LinkTableTests {
         assertThat(table.accepts(old)).isFalse();
         assertThat(table.accepts(current)).isFalse();
         assertThat(table.links()).isEmpty();
-        assertThat(story.dials).isEmpty();
-        assertThat(story.lines).containsExactly("linked a@test", "replaced a@test", "unlinked a@test US REJECTED");
+        assertThat(recorder.dials).isEmpty();
+        assertThat(recorder.lines).containsExactly("linked a@test", "replaced a@test", "unlinked a@test US REJECTED");
     }
 
     @Test
@@ -426,17 +426,17 @@ class LinkTableTests {
         table.send(LARGE, frame(3));
 
         table.evict(LARGE);
-        table.dialFailed(story.dials.get(0), REFUSED);
+        table.dialFailed(recorder.dials.get(0), REFUSED);
 
         assertThat(table.framesDropped()).isEqualTo(1);
-        assertThat(story.lines).containsExactly("linked z@test", "unlinked z@test US REJECTED", "connectFailed z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test", "unlinked z@test US REJECTED", "connectFailed z@test");
     }
 
     @Test
     void evictingAnUnlinkedPeerReportsNothing() {
         tableOf(SMALL).evict(LARGE);
 
-        assertThat(story.lines).isEmpty();
+        assertThat(recorder.lines).isEmpty();
     }
 
     private static Peer peer(NodeId node) {
@@ -494,7 +494,7 @@ class LinkTableTests {
 
     @Test
     void futureIncarnationLosesToAValidOne() {
-        story.future = 100;
+        recorder.future = 100;
         LinkTable table = tableOf(SMALL);
         FakeLink ahead = new FakeLink(1, LARGE, false, 200, 0);
         table.linkUp(ahead, null);
@@ -518,21 +518,21 @@ class LinkTableTests {
         table.linkUp(renewed, null);
 
         assertThat(table.link(LARGE)).containsSame(renewed);
-        assertThat(story.lines).containsExactly("linked z@test", "replaced z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test", "replaced z@test");
         assertThat(table.isStale(LARGE, new FakeLink(3, LARGE, false, 49, 0).session()))
                 .isTrue();
     }
 
     @Test
     void peerWhoseClockWasCorrectedStaysLinkedWhenItIsDialledAgain() {
-        story.future = 100;
+        recorder.future = 100;
         LinkTable table = tableOf(SMALL);
         table.linkUp(dialled(1, LARGE, 200), null);
         DialRequest again = table.renewOnSameRoute(LARGE).orElseThrow();
 
         table.linkUp(dialled(2, LARGE, 50), again);
 
-        assertThat(story.lines).containsExactly("linked z@test", "replaced z@test");
+        assertThat(recorder.lines).containsExactly("linked z@test", "replaced z@test");
     }
 
     private static FakeLink dialled(long id, NodeId peer, long incarnation) {

@@ -13,7 +13,7 @@ class StallDetectorTests {
     private static final long IDLE = 1_000;
     private static final long TICK = 250;
 
-    private final StallDetector passage = new StallDetector(IDLE);
+    private final StallDetector detector = new StallDetector(IDLE);
     private final List<Action> advice = new ArrayList<>();
     private long now = 5_000;
     private long repeated;
@@ -22,21 +22,21 @@ class StallDetectorTests {
     private boolean waits;
 
     /** What happens in each tick. */
-    private void ticks(int count, boolean repeats, boolean isHeard, boolean answers, int arriving) {
+    private void ticks(int count, boolean repeats, boolean isReceiving, boolean answers, int arriving) {
         for (int i = 0; i < count; i++) {
             now += TICK;
             repeated += repeats ? 2 : 0;
-            received += isHeard ? 1 : 0;
+            received += isReceiving ? 1 : 0;
             arrived += arriving;
-            advice.add(passage.tick(now, repeated, received, waits));
+            advice.add(detector.tick(now, repeated, received, waits));
             if (answers) {
-                passage.onProbeResponse(arrived);
+                detector.onProbeResponse(arrived);
             }
         }
     }
 
     private void linkThatWorked() {
-        passage.onFrameSent();
+        detector.onFrameSent();
         ticks(2, false, true, true, 1_000);
         advice.clear();
     }
@@ -59,7 +59,7 @@ class StallDetectorTests {
         ticks(1, true, true, true, 1_200);
         ticks(20, false, true, true, 0);
         assertThat(advice).doesNotContain(Action.REPLACE);
-        assertThat(passage.isActive()).isFalse();
+        assertThat(detector.isActive()).isFalse();
     }
 
     @Test
@@ -83,7 +83,7 @@ class StallDetectorTests {
     void peerThatDoesNotReadIsLeftAlone() {
         linkThatWorked();
         for (int i = 0; i < 100; i++) {
-            passage.onFrameSent();
+            detector.onFrameSent();
             ticks(1, false, true, true, 0);
         }
         assertThat(advice).containsOnly(Action.NONE);
@@ -140,7 +140,7 @@ class StallDetectorTests {
         waits = true;
         ticks(100, false, true, false, 0);
         assertThat(advice).doesNotContain(Action.UNBLOCK);
-        assertThat(passage.isActive()).isTrue();
+        assertThat(detector.isActive()).isTrue();
     }
 
     /** Where neither end watches, the peer may have no reason to speak. */
@@ -173,7 +173,7 @@ class StallDetectorTests {
 
     @Test
     void peerOfAnOlderReleaseIsProbedFourTimesAndNeverAbandoned() {
-        passage.onFrameSent();
+        detector.onFrameSent();
         ticks(100, true, true, false, 0);
         assertThat(advice).doesNotContain(Action.REPLACE);
         assertThat(advice).filteredOn(Action.PROBE::equals).hasSize(4);
@@ -181,13 +181,13 @@ class StallDetectorTests {
 
     @Test
     void ticksEndSoonAfterTheLastFrame() {
-        assertThat(passage.isActive()).isFalse();
+        assertThat(detector.isActive()).isFalse();
         linkThatWorked();
-        passage.onFrameSent();
+        detector.onFrameSent();
         ticks(3, false, true, true, 0);
-        assertThat(passage.isActive()).isTrue();
+        assertThat(detector.isActive()).isTrue();
         ticks(1, false, true, true, 0);
-        assertThat(passage.isActive()).isFalse();
+        assertThat(detector.isActive()).isFalse();
         assertThat(advice).containsOnly(Action.NONE);
     }
 }

@@ -40,14 +40,14 @@ class AbandonedDialTests {
                 client.dial(server.address(), false, bound);
                 CompletableFuture<Boolean> after = new CompletableFuture<>();
                 client.run(() -> client.transport.loop().schedule(() -> after.complete(true), bound + 1));
-                assertThat(after).succeedsWithin(TransportTestNode.PATIENCE);
+                assertThat(after).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT);
             }
         } finally {
             busy.set(false);
         }
 
         assertThat(client.dialFailures).isNotEmpty();
-        await().atMost(TransportTestNode.PATIENCE)
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                 .until(() -> server.transport.statistics().pendingHandshakes() == 0);
         assertThat(server.authenticator.reports)
                 .extracting(HandshakeReport::failure)

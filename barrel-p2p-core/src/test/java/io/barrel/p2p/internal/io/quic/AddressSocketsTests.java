@@ -37,7 +37,7 @@ class AddressSocketsTests {
 
     private volatile Set<InetAddress> host = Set.of(loopback(1));
     private UdpSocket udp = bind("0.0.0.0");
-    private volatile InetSocketAddress heard = udp.address();
+    private volatile InetSocketAddress lastSender = udp.address();
     private AddressSockets sockets = new AddressSockets(udp, true, () -> CompletableFuture.completedFuture(host));
 
     @AfterEach
@@ -56,7 +56,7 @@ class AddressSocketsTests {
             host = Set.of(loopback(1), loopback(77));
             await().until(() -> isAnswered(peer));
         }
-        assertThat(look()).isEqualTo(3);
+        assertThat(scan()).isEqualTo(3);
     }
 
     @Test
@@ -68,14 +68,14 @@ class AddressSocketsTests {
             peer.setSoTimeout(FEW_MILLIS);
             await().until(() -> isAnswered(peer));
         }
-        Channel beside = onLoop(() -> sockets.socketFor(heard));
+        Channel beside = onLoop(() -> sockets.socketFor(lastSender));
         assertThat(beside).isNotSameAs(sockets.primary());
-        InetSocketAddress equal = new InetSocketAddress(heard.getAddress(), heard.getPort());
+        InetSocketAddress equal = new InetSocketAddress(lastSender.getAddress(), lastSender.getPort());
         assertThat(onLoop(() -> sockets.socketFor(equal))).isSameAs(beside);
 
         host = Set.of(loopback(1));
-        look();
-        assertThat(onLoop(() -> sockets.socketFor(heard))).isSameAs(sockets.primary());
+        scan();
+        assertThat(onLoop(() -> sockets.socketFor(lastSender))).isSameAs(sockets.primary());
     }
 
     @Test
@@ -99,7 +99,7 @@ class AddressSocketsTests {
                     .isEqualTo(loopback(77));
             assertThat(onLoop(() -> sockets.hasLostLocalAddress(dialled))).isFalse();
             host = Set.of(loopback(1));
-            look();
+            scan();
             assertThat(onLoop(() -> sockets.hasLostLocalAddress(dialled))).isTrue();
             InetSocketAddress again = onLoop(() -> sockets.dialled(at));
             assertThat(onLoop(() -> sockets.socketFor(again))).isSameAs(sockets.primary());
@@ -123,7 +123,7 @@ class AddressSocketsTests {
         host = IntStream.rangeClosed(1, 200)
                 .mapToObj(AddressSocketsTests::loopback)
                 .collect(Collectors.toSet());
-        assertThat(look()).isEqualTo(1 + AddressSockets.MAX_SOCKETS);
+        assertThat(scan()).isEqualTo(1 + AddressSockets.MAX_SOCKETS);
     }
 
     @Test
@@ -131,7 +131,7 @@ class AddressSocketsTests {
         udp.close();
         udp = bind("127.0.0.1");
         sockets = new AddressSockets(udp, true, () -> CompletableFuture.completedFuture(host));
-        assertThat(look()).isEqualTo(1);
+        assertThat(scan()).isEqualTo(1);
     }
 
     @Test
@@ -151,7 +151,7 @@ class AddressSocketsTests {
 
             await().until(() -> !arrivals.isEmpty());
             assertThat(arrivals).containsExactly(own);
-            assertThat(heard.getPort()).isEqualTo(peer.getLocalPort());
+            assertThat(lastSender.getPort()).isEqualTo(peer.getLocalPort());
         }
     }
 
@@ -189,12 +189,12 @@ class AddressSocketsTests {
                 .hasMessage("256 links have a port of their own, and no more may");
     }
 
-    private int look() {
+    private int scan() {
         return sockets.scan().toCompletableFuture().join();
     }
 
     private void read() {
-        look();
+        scan();
         onLoop(() -> {
             sockets.read(this::echo);
             return true;
@@ -207,8 +207,8 @@ class AddressSocketsTests {
             @Override
             public void channelRead(ChannelHandlerContext ctx, Object message) {
                 DatagramPacket packet = sockets.received(socket, (DatagramPacket) message);
-                heard = packet.sender();
-                sockets.socketFor(heard).writeAndFlush(new DatagramPacket(packet.content(), heard));
+                lastSender = packet.sender();
+                sockets.socketFor(lastSender).writeAndFlush(new DatagramPacket(packet.content(), lastSender));
             }
         });
         socket.config().setAutoRead(true);

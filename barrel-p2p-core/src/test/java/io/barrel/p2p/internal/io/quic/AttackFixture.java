@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** Live nodes of one cluster, their attackers, and the assertions that hold for every attack. */
 final class AttackFixture implements AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     static final Cookie COOKIE = Cookie.of("only-we-know");
 
@@ -129,7 +129,7 @@ final class AttackFixture implements AutoCloseable {
     void awaitRefusals(LocalNode node, AuthFailure reason, long atLeast) {
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         node.p2p.metrics().bindTo(meters);
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
             assertThat(failures(node).getOrDefault(reason, 0L)).isGreaterThanOrEqualTo(atLeast);
             assertThat(meters.get("barrel.p2p.dist.auth.failures")
                             .tag("reason", reason.word())

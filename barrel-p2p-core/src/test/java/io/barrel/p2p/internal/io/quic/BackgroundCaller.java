@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // a call that fails is remembered
 final class BackgroundCaller implements AutoCloseable {
 
-    private static final Duration TIMEOUT = AttackFixture.PATIENCE;
+    private static final Duration TIMEOUT = AttackFixture.AWAIT_TIMEOUT;
     private static final long PAUSE_MILLIS = 2;
 
     private final Messaging messaging;
@@ -61,7 +61,7 @@ final class BackgroundCaller implements AutoCloseable {
     /** Waits until so many further calls are answered. */
     void awaitMore(int calls) {
         int before = answered();
-        await().atMost(AttackFixture.PATIENCE)
+        await().atMost(AttackFixture.AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> answered() >= before + calls || !failures.isEmpty());
         assertNoneFailed();

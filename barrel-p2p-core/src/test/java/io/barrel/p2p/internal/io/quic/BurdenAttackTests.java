@@ -37,24 +37,24 @@ class BurdenAttackTests {
     /** What one node may call another at (docs/protocol.md, section 9.2). */
     private static final int ADDRESSES = 4_096;
 
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
 
     private HostileMember mallory;
 
     @BeforeAll
     static void begin(@TempDir Path base) {
-        siege = new LoadAttackFixture(base);
+        fixture = new LoadAttackFixture(base);
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     @BeforeEach
     void link() {
-        mallory = siege.member("mallory");
+        mallory = fixture.member("mallory");
     }
 
     @Test
@@ -68,8 +68,8 @@ class BurdenAttackTests {
         mallory.send(1, flood.toByteArray());
 
         eventually().until(() -> handled("message") >= before + requests);
-        assertThat(siege.isLinked(MALLORY)).isTrue();
-        siege.assertUnharmed("mallory");
+        assertThat(fixture.isLinked(MALLORY)).isTrue();
+        fixture.assertUnharmed("mallory");
     }
 
     @ParameterizedTest
@@ -83,32 +83,32 @@ class BurdenAttackTests {
         mallory.send(1, flood.toByteArray());
 
         mallory.awaitCutOff(CloseReason.PROTOCOL_ERROR);
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void packetsToNowhereAreDroppedAndCounted() {
-        double before = siege.count("relay.packets", "outcome", "dropped");
-        Route nowhere = new Route(List.of(MALLORY, siege.node.name, NOBODY));
+        double before = fixture.count("relay.packets", "outcome", "dropped");
+        Route nowhere = new Route(List.of(MALLORY, fixture.node.name, NOBODY));
         flood(new RelayMessage.Packet(nowhere, 1, ByteBuffer.allocate(1_200)));
 
-        eventually().until(() -> siege.count("relay.packets", "outcome", "dropped") == before + PACKETS);
-        siege.assertUnharmed("mallory");
+        eventually().until(() -> fixture.count("relay.packets", "outcome", "dropped") == before + PACKETS);
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void packetsForAnotherMemberReachItAndLeaveNothingThere() {
         double before =
-                siege.count("relay.packets", "outcome", "ok") + siege.count("relay.packets", "outcome", "dropped");
-        Route route = new Route(List.of(MALLORY, siege.node.name, siege.peer.name));
+                fixture.count("relay.packets", "outcome", "ok") + fixture.count("relay.packets", "outcome", "dropped");
+        Route route = new Route(List.of(MALLORY, fixture.node.name, fixture.peer.name));
         flood(new RelayMessage.Packet(route, 1, ByteBuffer.allocate(1_200).put(0, (byte) 0xC0)));
 
         eventually()
-                .until(() -> siege.count("relay.packets", "outcome", "ok")
-                                + siege.count("relay.packets", "outcome", "dropped")
+                .until(() -> fixture.count("relay.packets", "outcome", "ok")
+                                + fixture.count("relay.packets", "outcome", "dropped")
                         == before + PACKETS);
-        assertThat(siege.peer.p2p.transport().pendingHandshakes()).isZero();
-        siege.assertUnharmed("mallory");
+        assertThat(fixture.peer.p2p.transport().pendingHandshakes()).isZero();
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
@@ -122,8 +122,8 @@ class BurdenAttackTests {
         mallory.send(flood.toByteArray());
 
         eventually().until(() -> handled("relay") >= before + PACKETS);
-        assertThat(siege.node.p2p.transport().dials()).isLessThanOrEqualTo(1);
-        siege.assertUnharmed("mallory");
+        assertThat(fixture.node.p2p.transport().dials()).isLessThanOrEqualTo(1);
+        fixture.assertUnharmed("mallory");
     }
 
     /** Passed on, it would be refused by the next node, which would close its link to this one for it. */
@@ -135,21 +135,21 @@ class BurdenAttackTests {
         mallory.send(relay(new RelayMessage.Request(1, NOBODY, 5, visited)));
 
         mallory.awaitCutOff(CloseReason.PROTOCOL_ERROR);
-        assertThat(siege.isLinked(siege.peer.name)).isTrue();
-        siege.assertUnharmed("mallory");
+        assertThat(fixture.isLinked(fixture.peer.name)).isTrue();
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void routeThatDoesNotLeadOverItsSenderCostsHimTheLink() {
-        Route forged = new Route(List.of(NOBODY, siege.node.name, siege.peer.name));
+        Route forged = new Route(List.of(NOBODY, fixture.node.name, fixture.peer.name));
         mallory.send(relay(new RelayMessage.Packet(forged, 1, ByteBuffer.allocate(100))));
 
         mallory.awaitCutOff(CloseReason.PROTOCOL_ERROR);
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     private static double handled(String type) {
-        return siege.count("messages", "type", type, "outcome", "ok");
+        return fixture.count("messages", "type", type, "outcome", "ok");
     }
 
     private void flood(RelayMessage message) {

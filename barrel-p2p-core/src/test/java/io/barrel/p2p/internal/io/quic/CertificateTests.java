@@ -32,12 +32,12 @@ class CertificateTests {
     }
 
     /** What a node was shown by its peers, in the order of their connections. */
-    private static List<byte[]> shownTo(TransportTestNode node) {
-        List<byte[]> shown = new ArrayList<>();
+    private static List<byte[]> presentedTo(TransportTestNode node) {
+        List<byte[]> presented = new ArrayList<>();
         for (HandshakeParameters parameters : node.authenticator.parameters) {
-            shown.add(parameters.peerCertificate());
+            presented.add(parameters.peerCertificate());
         }
-        return shown;
+        return presented;
     }
 
     private static byte[] der(X509Certificate certificate) {
@@ -48,10 +48,10 @@ class CertificateTests {
         }
     }
 
-    private void assertTalks(Link link) {
+    private void assertExchangesFrames(Link link) {
         int before = b.frames.size();
         a.send(link, Protocols.MEMBERSHIP, new byte[] {7});
-        await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() > before);
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() > before);
     }
 
     private static boolean isOutdated(TransportTestNode node, Link link) {
@@ -69,29 +69,29 @@ class CertificateTests {
 
         assertThat(isOutdated(a, dialled)).isTrue();
         assertThat(isOutdated(b, accepted)).as("at the other end").isFalse();
-        assertTalks(dialled);
+        assertExchangesFrames(dialled);
         Link after = a.link(b);
         Link before = b.link(a);
         assertThat(isOutdated(a, after)).isFalse();
         assertThat(isOutdated(b, before)).isFalse();
-        List<byte[]> shown = shownTo(b);
-        assertThat(shown).hasSize(3);
-        assertThat(shown.get(0)).isNotEqualTo(der(fresh.certificate()));
-        assertThat(shown.get(1)).as("dialled").isEqualTo(der(fresh.certificate()));
-        assertThat(shown.get(2)).as("accepted").isEqualTo(der(fresh.certificate()));
-        assertTalks(dialled);
-        assertTalks(after);
+        List<byte[]> presented = presentedTo(b);
+        assertThat(presented).hasSize(3);
+        assertThat(presented.get(0)).isNotEqualTo(der(fresh.certificate()));
+        assertThat(presented.get(1)).as("dialled").isEqualTo(der(fresh.certificate()));
+        assertThat(presented.get(2)).as("accepted").isEqualTo(der(fresh.certificate()));
+        assertExchangesFrames(dialled);
+        assertExchangesFrames(after);
     }
 
     @Test
     @Tag("long")
     void everyKindOfKeyThatIsTakenWorks() {
-        for (SelfSigned made : List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
-            a.transport.certificate(made.key(), made.x509());
-            assertTalks(a.link(b));
+        for (SelfSigned selfSigned : List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
+            a.transport.certificate(selfSigned.key(), selfSigned.x509());
+            assertExchangesFrames(a.link(b));
             b.link(a);
-            List<byte[]> shown = shownTo(b);
-            assertThat(shown.subList(shown.size() - 2, shown.size())).containsOnly(der(made.x509()));
+            List<byte[]> presented = presentedTo(b);
+            assertThat(presented.subList(presented.size() - 2, presented.size())).containsOnly(der(selfSigned.x509()));
         }
     }
 
@@ -102,12 +102,12 @@ class CertificateTests {
         takeAnother();
         System.gc();
         assertThat(contexts.get()).isNotNull();
-        assertTalks(a.lastLink());
+        assertExchangesFrames(a.lastLink());
 
         a.run(() -> a.lastLink().close(CloseReason.IDLE));
-        await().atMost(TransportTestNode.PATIENCE).until(() -> a.ends.size() == 1);
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
         a.links.clear();
-        await().atMost(TransportTestNode.PATIENCE).until(() -> {
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> {
             System.gc();
             return contexts.get() == null;
         });

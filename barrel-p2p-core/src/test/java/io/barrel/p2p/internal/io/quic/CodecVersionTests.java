@@ -71,7 +71,7 @@ class CodecVersionTests {
                     node.address(),
                     bootstrap -> bootstrap.option(
                             QuicChannelOption.QLOG, new QLogConfiguration(qlog.toString(), "peer", "test")));
-            await().atMost(TransportTestNode.PATIENCE).until(connection::isClosed);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(connection::isClosed);
         }
 
         String frames = Files.readString(qlog);

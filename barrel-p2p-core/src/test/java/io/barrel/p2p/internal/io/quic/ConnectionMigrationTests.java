@@ -58,14 +58,14 @@ class ConnectionMigrationTests {
         }
 
         Optional<Reason> await() {
-            assertThat(reason).succeedsWithin(TransportTestNode.PATIENCE);
+            assertThat(reason).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT);
             return reason.join();
         }
     }
 
     private static Optional<Reason> migrate(TransportTestNode node, Link link) {
         Outcome outcome = new Outcome();
-        node.run(() -> link.migrate(TransportTestNode.PATIENCE.toMillis(), outcome));
+        node.run(() -> link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), outcome));
         return outcome.await();
     }
 
@@ -81,7 +81,7 @@ class ConnectionMigrationTests {
     }
 
     private void awaitSeen(Link link, Link theirs) {
-        await().atMost(TransportTestNode.PATIENCE)
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                 .pollInterval(Duration.ofMillis(5))
                 .until(() -> seenPort(b, theirs) == localPort(a, link));
     }
@@ -97,7 +97,7 @@ class ConnectionMigrationTests {
     }
 
     private static void awaitInOrder(TransportTestNode node, int count) {
-        await().atMost(TransportTestNode.PATIENCE).until(() -> node.frames.size() >= count);
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> node.frames.size() >= count);
         assertThat(node.payloads())
                 .extracting(payload -> ByteBuffer.wrap(payload).getInt())
                 .containsExactlyElementsOf(IntStream.range(0, count).boxed().toList());
@@ -135,9 +135,9 @@ class ConnectionMigrationTests {
         Channel left = a.onLoop(() -> socketOf(link));
         CompletableFuture<Boolean> open = new CompletableFuture<>();
 
-        a.run(() -> link.migrate(TransportTestNode.PATIENCE.toMillis(), failure -> open.complete(left.isOpen())));
+        a.run(() -> link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), failure -> open.complete(left.isOpen())));
 
-        assertThat(open).succeedsWithin(TransportTestNode.PATIENCE).isEqualTo(true);
+        assertThat(open).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT).isEqualTo(true);
     }
 
     private static Channel socketOf(Link link) {
@@ -166,7 +166,7 @@ class ConnectionMigrationTests {
         assertThat(migrate(b, b.lastLink())).contains(Reason.UNSUPPORTED);
     }
 
-    private Outcome moveWhereNothingIsHeard(Link link, long timeoutMillis) {
+    private Outcome moveWhereNothingIsReceived(Link link, long timeoutMillis) {
         Outcome outcome = new Outcome();
         a.run(() -> {
             link.migrate(timeoutMillis, outcome);
@@ -181,7 +181,7 @@ class ConnectionMigrationTests {
         Link link = a.link(b);
         Link theirs = b.lastLink();
 
-        assertThat(moveWhereNothingIsHeard(link, 300).await()).contains(Reason.TIMEOUT);
+        assertThat(moveWhereNothingIsReceived(link, 300).await()).contains(Reason.TIMEOUT);
 
         assertThat(localPort(a, link)).isEqualTo(a.address().port());
         sendMany(a, link, 0);
@@ -195,7 +195,7 @@ class ConnectionMigrationTests {
     void framesArriveWhileNothingIsReceivedAtTheNewPort() {
         Link link = a.link(b);
         Link theirs = b.lastLink();
-        moveWhereNothingIsHeard(link, TransportTestNode.PATIENCE.toMillis());
+        moveWhereNothingIsReceived(link, TransportTestNode.AWAIT_TIMEOUT.toMillis());
         sendMany(a, link, 0);
         sendMany(b, theirs, 0);
 
@@ -232,8 +232,8 @@ class ConnectionMigrationTests {
         Outcome first = new Outcome();
         Outcome second = new Outcome();
         a.run(() -> {
-            link.migrate(TransportTestNode.PATIENCE.toMillis(), first);
-            link.migrate(TransportTestNode.PATIENCE.toMillis(), second);
+            link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), first);
+            link.migrate(TransportTestNode.AWAIT_TIMEOUT.toMillis(), second);
         });
 
         assertThat(second.await()).contains(Reason.REFUSED);
@@ -262,12 +262,12 @@ class ConnectionMigrationTests {
         int first = localPort(a, link);
         assertThat(migrate(a, link)).isEmpty();
         int second = localPort(a, link);
-        await().atMost(TransportTestNode.PATIENCE).until(() -> isFree(first));
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> isFree(first));
         assertThat(isFree(second)).isFalse();
 
         a.run(() -> link.close(CloseReason.SHUTDOWN));
 
-        await().atMost(TransportTestNode.PATIENCE).until(() -> isFree(second));
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> isFree(second));
         assertThat(migrate(a, link)).contains(Reason.NOT_LINKED);
     }
 

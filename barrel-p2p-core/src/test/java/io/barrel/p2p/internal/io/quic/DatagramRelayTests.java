@@ -35,14 +35,14 @@ class DatagramRelayTests {
 
     private static void dial(TransportTestNode node, PeerAddress address) {
         node.run(() ->
-                node.transport.dial(new DialRequest(address, B, 0, false, TransportTestNode.PATIENCE.toMillis())));
+                node.transport.dial(new DialRequest(address, B, 0, false, TransportTestNode.AWAIT_TIMEOUT.toMillis())));
     }
 
     private void assertLinkedAt(TransportTestNode a, PeerAddress address) {
-        await().atMost(TransportTestNode.PATIENCE).until(() -> !a.links.isEmpty());
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
         assertThat(a.lastLink().remoteAddress()).isEqualTo(address);
         a.send(a.lastLink(), Protocols.MEMBERSHIP, new byte[100_000]);
-        await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() == 1);
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
     }
 
     @Test
@@ -72,7 +72,7 @@ class DatagramRelayTests {
     /** The default for a first dial is 3 seconds. */
     @Test
     void dialLastsAsLongAsTheRelaySays() {
-        DatagramRelay impatient = new DatagramRelay() {
+        DatagramRelay shortTimeout = new DatagramRelay() {
             @Override
             public Optional<PeerAddress> towards(NodeId node, PeerAddress address) {
                 return Optional.empty();
@@ -84,10 +84,10 @@ class DatagramRelayTests {
             }
         };
         try (UdpRelay silent = new UdpRelay(b.address(), (toServer, number) -> true);
-                TransportTestNode a = dialler(impatient)) {
+                TransportTestNode a = dialler(shortTimeout)) {
             dial(a, silent.address());
 
-            await().atMost(TransportTestNode.PATIENCE.dividedBy(2)).until(() -> !a.dialFailures.isEmpty());
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT.dividedBy(2)).until(() -> !a.dialFailures.isEmpty());
             assertThat(a.dialFailures)
                     .singleElement()
                     .satisfies(failure -> assertThat(failure.detail()).endsWith("within 123 ms"));
@@ -101,7 +101,7 @@ class DatagramRelayTests {
         })) {
             dial(a, b.address());
 
-            await().atMost(TransportTestNode.PATIENCE).until(() -> !a.dialFailures.isEmpty());
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.dialFailures.isEmpty());
             assertThat(a.dialFailures).singleElement().satisfies(failure -> {
                 assertThat(failure.kind()).isEqualTo(DialFailure.Kind.UNRESOLVED);
                 assertThat(failure.detail()).contains("b@test", "the tunnel is down");

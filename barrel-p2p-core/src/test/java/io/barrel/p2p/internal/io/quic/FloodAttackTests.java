@@ -27,29 +27,29 @@ class FloodAttackTests {
 
     private static final int PACKETS = 4_000;
 
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
     private static InitialPackets initials;
 
     @BeforeAll
     static void begin(@TempDir Path base) throws IOException {
-        siege = new LoadAttackFixture(base, MAX_PENDING, RETRY_ABOVE);
+        fixture = new LoadAttackFixture(base, MAX_PENDING, RETRY_ABOVE);
         initials = InitialPackets.capture(64);
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     @Test
     void initialsOfMadeUpAddressesAreSentRetryTokensAndKeepNothing() throws IOException {
-        try (Spoofers spoofers = new Spoofers(siege.target, 16)) {
-            LoopCost cost = LoopCost.begin(siege, "Initials");
+        try (Spoofers spoofers = new Spoofers(fixture.target, 16)) {
+            LoopCost cost = LoopCost.begin(fixture, "Initials");
             for (int i = 0; i < PACKETS; i++) {
                 spoofers.send(initials.fresh());
                 // Nobody of them answers, so nobody beyond the threshold is taken in.
-                assertThat(siege.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(RETRY_ABOVE);
+                assertThat(fixture.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(RETRY_ABOVE);
                 cost.awaitHandled(spoofers.bytesSent());
             }
             cost.end(PACKETS, spoofers.bytesSent());
@@ -59,15 +59,15 @@ class FloodAttackTests {
                             assertThat(spoofers.receivedPackets().retries()).isPositive());
             assertThat(spoofers.receivedPackets().amplification()).isLessThanOrEqualTo(AMPLIFICATION);
         }
-        assertThat(siege.refusals()).isEmpty();
-        siege.assertUnharmed();
+        assertThat(fixture.refusals()).isEmpty();
+        fixture.assertUnharmed();
     }
 
     @Test
     void garbageIsAnsweredByNothing() throws IOException {
         Random random = new Random(5);
-        try (Spoofers spoofers = new Spoofers(siege.target, 16)) {
-            LoopCost cost = LoopCost.begin(siege, "garbage");
+        try (Spoofers spoofers = new Spoofers(fixture.target, 16)) {
+            LoopCost cost = LoopCost.begin(fixture, "garbage");
             for (int i = 0; i < PACKETS; i++) {
                 byte[] packet = new byte[1 + random.nextInt(1_400)];
                 random.nextBytes(packet);
@@ -77,18 +77,18 @@ class FloodAttackTests {
                 cost.awaitHandled(spoofers.bytesSent());
             }
             cost.end(PACKETS, spoofers.bytesSent());
-            siege.caller().awaitMore(10);
+            fixture.caller().awaitMore(10);
             assertThat(spoofers.receivedPackets().bytes()).isZero();
         }
-        assertThat(siege.node.p2p.transport().pendingHandshakes()).isZero();
-        siege.assertUnharmed();
+        assertThat(fixture.node.p2p.transport().pendingHandshakes()).isZero();
+        fixture.assertUnharmed();
     }
 
     @Test
     void longHeadersOfAllKindsAreReflectedNoLargerThanRfc9000Allows() throws IOException {
         Random random = new Random(6);
-        try (Spoofers spoofers = new Spoofers(siege.target, 16)) {
-            LoopCost cost = LoopCost.begin(siege, "long headers");
+        try (Spoofers spoofers = new Spoofers(fixture.target, 16)) {
+            LoopCost cost = LoopCost.begin(fixture, "long headers");
             for (int i = 0; i < PACKETS; i++) {
                 byte[] packet = new byte[7 + random.nextInt(1_400)];
                 random.nextBytes(packet);
@@ -103,31 +103,31 @@ class FloodAttackTests {
                 cost.awaitHandled(spoofers.bytesSent());
             }
             cost.end(PACKETS, spoofers.bytesSent());
-            siege.caller().awaitMore(10);
+            fixture.caller().awaitMore(10);
             assertThat(spoofers.receivedPackets().amplification()).isLessThanOrEqualTo(AMPLIFICATION);
         }
-        siege.assertUnharmed();
+        fixture.assertUnharmed();
     }
 
     @Test
     void handshakesThatAreLeftHalfOpenAreCappedShedAndForgotten() {
         int attackers = 4 * MAX_PENDING;
-        RawPeer attacker = siege.attacker();
-        double shed = siege.count("transport.handshakes.shed");
+        RawPeer attacker = fixture.attacker();
+        double shed = fixture.count("transport.handshakes.shed");
         List<RawConnection> halfOpen = new ArrayList<>();
         for (int i = 0; i < attackers; i++) {
-            halfOpen.add(siege.dial(attacker));
+            halfOpen.add(fixture.dial(attacker));
         }
         eventually().until(() -> {
-            assertThat(siege.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(MAX_PENDING);
+            assertThat(fixture.node.p2p.transport().pendingHandshakes()).isLessThanOrEqualTo(MAX_PENDING);
             // On a busy machine the first may have been shed before the node had received enough to time them out.
-            halfOpen.add(siege.dial(attacker));
-            return siege.count("transport.handshakes.shed") > shed
-                    && siege.refusals().getOrDefault(AuthFailure.HANDSHAKE_TIMEOUT, 0L) >= MAX_PENDING;
+            halfOpen.add(fixture.dial(attacker));
+            return fixture.count("transport.handshakes.shed") > shed
+                    && fixture.refusals().getOrDefault(AuthFailure.HANDSHAKE_TIMEOUT, 0L) >= MAX_PENDING;
         });
 
-        assertThat(siege.refusals()).containsOnlyKeys(AuthFailure.HANDSHAKE_TIMEOUT);
+        assertThat(fixture.refusals()).containsOnlyKeys(AuthFailure.HANDSHAKE_TIMEOUT);
         assertThat(halfOpen).anyMatch(connection -> !connection.isUp());
-        siege.assertUnharmed();
+        fixture.assertUnharmed();
     }
 }

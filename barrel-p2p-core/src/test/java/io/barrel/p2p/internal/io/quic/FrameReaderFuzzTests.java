@@ -25,8 +25,8 @@ class FrameReaderFuzzTests {
     }
 
     private static List<String> read(byte[] stream, int[] cuts) {
-        List<String> said = new ArrayList<>();
-        EmbeddedChannel channel = new EmbeddedChannel(new FrameReader(new Recorder(said)));
+        List<String> events = new ArrayList<>();
+        EmbeddedChannel channel = new EmbeddedChannel(new FrameReader(new Recorder(events)));
         int begin = 0;
         for (int cut : cuts) {
             int end = Math.min(stream.length, begin + cut);
@@ -35,17 +35,17 @@ class FrameReaderFuzzTests {
         }
         channel.writeInbound(Unpooled.copiedBuffer(stream, begin, stream.length - begin));
         channel.finishAndReleaseAll();
-        return said;
+        return events;
     }
 
     /** Ends as the link does: nothing is recorded behind the first fault. */
-    private record Recorder(List<String> said) implements FrameReader.Receiver {
+    private record Recorder(List<String> events) implements FrameReader.Receiver {
 
         @Override
         public boolean received(int protocol, ByteBuffer payload) {
             assertThat(payload.remaining()).isLessThanOrEqualTo(Limits.MAX_FRAME_PAYLOAD);
             if (!isOver()) {
-                said.add(protocol + " " + payload.hashCode());
+                events.add(protocol + " " + payload.hashCode());
             }
             return true;
         }
@@ -53,19 +53,19 @@ class FrameReaderFuzzTests {
         @Override
         public void malformed(String detail) {
             if (!isOver()) {
-                said.add("malformed " + detail);
+                events.add("malformed " + detail);
             }
         }
 
         @Override
         public void broken(String detail) {
             if (!isOver()) {
-                said.add("broken");
+                events.add("broken");
             }
         }
 
         private boolean isOver() {
-            return !said.isEmpty() && said.get(said.size() - 1).startsWith("malformed");
+            return !events.isEmpty() && events.get(events.size() - 1).startsWith("malformed");
         }
     }
 }

@@ -26,13 +26,13 @@ class FrameWriterTests {
 
     private final BufferPool pool = new BufferPool();
     private final Queue<Runnable> afterRead = new ArrayDeque<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
 
     /** A stream that takes a write when the test says so. */
     private final class Stream extends ChannelOutboundHandlerAdapter {
 
         final FrameWriter writer = new FrameWriter(
-                afterRead::add, UnpooledByteBufAllocator.DEFAULT, 0, () -> told.add("taken"), () -> told.add("failed"));
+                afterRead::add, UnpooledByteBufAllocator.DEFAULT, 0, () -> events.add("taken"), () -> events.add("failed"));
         final Queue<ByteBuf> writes = new ArrayDeque<>();
         final Queue<ChannelPromise> promises = new ArrayDeque<>();
 
@@ -98,10 +98,10 @@ class FrameWriterTests {
         assertThat(pool.inUse()).as("held for the stream").isOne();
         stream.take(expected);
         assertThat(pool.inUse()).isZero();
-        assertThat(told).isEmpty();
+        assertThat(events).isEmpty();
         stream.take(small(3).assemble());
         stream.take(small(4).assemble());
-        assertThat(told).containsExactly("taken", "taken");
+        assertThat(events).containsExactly("taken", "taken");
         assertThat(stream.writer.pendingBytes()).isZero();
     }
 
@@ -119,15 +119,15 @@ class FrameWriterTests {
 
     @Test
     void frameThatIsSentAgainDoesNotChangeWhatTheFormerLinkStillHas() {
-        Stream former = new Stream();
+        Stream previous = new Stream();
         Stream next = new Stream();
         Frame first = pooled(10, BufferPool.MIN_POOLED_BYTES);
         Frame again = new Frame(PROTOCOL, ByteBuffer.allocate(12), first.rest(), first.pooled());
 
-        former.send(first);
+        previous.send(first);
         next.send(again);
 
-        former.take(first.assemble());
+        previous.take(first.assemble());
         next.take(again.assemble());
     }
 
@@ -143,7 +143,7 @@ class FrameWriterTests {
         stream.promises.remove().tryFailure(new IOException("reset"));
         stream.writer.close();
 
-        assertThat(told).containsExactly("failed");
+        assertThat(events).containsExactly("failed");
         assertThat(pool.inUse()).isZero();
     }
 }

@@ -21,13 +21,13 @@ class GuardedListenerTests {
                 getClass().getClassLoader(), new Class<?>[] {TransportListener.class}, (proxy, method, arguments) -> {
                     throw error;
                 });
-        List<Throwable> told = new ArrayList<>();
+        List<Throwable> reported = new ArrayList<>();
 
-        new GuardedListener(failing, told::add)
+        new GuardedListener(failing, reported::add)
                 .dialFailed(
                         new DialRequest(new PeerAddress("127.0.0.1", 9), NodeId.of("b@test"), 0, false, 1_000),
                         new DialFailure(DialFailure.Kind.REFUSED, null, "of the test"));
 
-        assertThat(told).containsExactly(error);
+        assertThat(reported).containsExactly(error);
     }
 }

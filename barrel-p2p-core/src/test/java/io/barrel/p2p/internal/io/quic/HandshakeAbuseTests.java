@@ -41,39 +41,39 @@ class HandshakeAbuseTests {
     @TempDir
     Path base;
 
-    private AttackFixture scene;
+    private AttackFixture fixture;
     private int attackers;
 
     @BeforeEach
     void open() {
-        scene = new AttackFixture(base);
+        fixture = new AttackFixture(base);
     }
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000, Long.MIN_VALUE / 2, Long.MAX_VALUE / 2})
     void skewedClockIsRefused(long offMillis) {
-        LocalNode node = scene.node("a");
-        RawConnection connection = scene.attacker().dial(AttackFixture.address(node));
+        LocalNode node = fixture.node("a");
+        RawConnection connection = fixture.attacker().dial(AttackFixture.address(node));
 
         RawHandshake skewed =
-                new RawHandshake(connection, scene.handshakes("late"), () -> System.currentTimeMillis() + offMillis, 9);
+                new RawHandshake(connection, fixture.handshakes("late"), () -> System.currentTimeMillis() + offMillis, 9);
 
-        scene.awaitRefusals(node, AuthFailure.TIMESTAMP_SKEW, 1);
-        await().atMost(AttackFixture.PATIENCE).until(connection::isClosed);
+        fixture.awaitRefusals(node, AuthFailure.TIMESTAMP_SKEW, 1);
+        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(connection::isClosed);
         await().untilAsserted(() -> assertThat(skewed.failure()).isEqualTo(AuthFailure.TIMESTAMP_SKEW));
         AttackFixture.assertUntouched(node);
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     @Test
     void slowPeersAreCutOffByTheTimeoutAtEveryStep() {
-        LocalNode node = scene.node("a", SHORT);
-        RawPeer attacker = scene.attacker();
+        LocalNode node = fixture.node("a", SHORT);
+        RawPeer attacker = fixture.attacker();
         PeerAddress target = AttackFixture.address(node);
         List<RawConnection> slow = new ArrayList<>();
         RawConnection silent = attacker.dial(target);
@@ -88,14 +88,14 @@ class HandshakeAbuseTests {
         halfAHello.send(new byte[] {0, 45, 1, 2, 0, 6, 's', 'l'});
         slow.add(halfAHello);
         // After HELLO with CHALLENGE, RESPONSE, OK with COOKIE, PROOF, SESSION: only the control stream is missing.
-        for (int speaks = 1; speaks <= 5; speaks++) {
+        for (int maxSends = 1; maxSends <= 5; maxSends++) {
             RawConnection connection = attacker.dial(target);
-            new RawHandshake(connection, scene.handshakes("slow" + speaks), System::currentTimeMillis, speaks);
+            new RawHandshake(connection, fixture.handshakes("slow" + maxSends), System::currentTimeMillis, maxSends);
             slow.add(connection);
         }
 
-        scene.awaitRefusals(node, AuthFailure.HANDSHAKE_TIMEOUT, slow.size());
-        await().atMost(AttackFixture.PATIENCE)
+        fixture.awaitRefusals(node, AuthFailure.HANDSHAKE_TIMEOUT, slow.size());
+        await().atMost(AttackFixture.AWAIT_TIMEOUT)
                 .until(() -> slow.stream().allMatch(RawConnection::isClosed)
                         && node.p2p.transport().pendingHandshakes() == 0);
         assertThat(AttackFixture.failures(node)).containsOnlyKeys(AuthFailure.HANDSHAKE_TIMEOUT);
@@ -104,13 +104,13 @@ class HandshakeAbuseTests {
         assertThat(node.p2p.trustStore().pins())
                 .singleElement()
                 .satisfies(pin -> assertThat(pin.node()).hasToString("slow5@test"));
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     @Test
     void brokenAuthenticationFramesAreRefusedAsMalformed() {
-        LocalNode node = scene.node("a");
-        RawPeer attacker = scene.attacker();
+        LocalNode node = fixture.node("a");
+        RawPeer attacker = fixture.attacker();
         List<RawConnection> connections = new ArrayList<>();
         for (byte[] bytes : brokenFrames()) {
             RawConnection connection = attacker.dial(AttackFixture.address(node));
@@ -123,22 +123,22 @@ class HandshakeAbuseTests {
                 .writeAndFlush(new DefaultQuicStreamFrame(Unpooled.copiedBuffer(new byte[] {0, 45, 1}), true)));
         connections.add(cutShort);
         for (String tag : List.of(QuicConnection.CONTROL_TAG, "someone-elses")) {
-            RawConnection hasty = attacker.dial(AttackFixture.address(node));
-            hasty.open(QuicStreamType.BIDIRECTIONAL, tag);
-            connections.add(hasty);
+            RawConnection premature = attacker.dial(AttackFixture.address(node));
+            premature.open(QuicStreamType.BIDIRECTIONAL, tag);
+            connections.add(premature);
         }
 
-        scene.awaitRefusals(node, AuthFailure.MALFORMED_MESSAGE, connections.size());
+        fixture.awaitRefusals(node, AuthFailure.MALFORMED_MESSAGE, connections.size());
 
         assertThat(AttackFixture.failures(node)).containsOnlyKeys(AuthFailure.MALFORMED_MESSAGE);
-        await().atMost(AttackFixture.PATIENCE).until(() -> connections.stream().allMatch(RawConnection::isClosed));
+        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(() -> connections.stream().allMatch(RawConnection::isClosed));
         assertThat(connections)
                 .allSatisfy(
                         connection -> assertThat(connection.closeCode()).isEqualTo(CloseReason.AUTHENTICATION.code()));
         // Rather many: an attacker does not fill the log.
-        assertThat(scene.warnings()).hasSizeBetween(1, HandshakeLog.MAX_WARNINGS);
+        assertThat(fixture.warnings()).hasSizeBetween(1, HandshakeLog.MAX_WARNINGS);
         AttackFixture.assertUntouched(node);
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     private static List<byte[]> brokenFrames() {
@@ -164,7 +164,7 @@ class HandshakeAbuseTests {
 
     @Test
     void authenticatedPeerThatBreaksTheFramingOrALinkMessageIsCutOff() {
-        LocalNode node = scene.node("a");
+        LocalNode node = fixture.node("a");
         byte[] noise = new byte[4_096];
         new Random(3).nextBytes(noise);
         noise[0] = (byte) 0x80;
@@ -181,12 +181,12 @@ class HandshakeAbuseTests {
             assertCutOffAfter(attack, node);
         }
         assertThat(AttackFixture.failures(node)).isEmpty();
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     @Test
     void authenticatedPeerThatSendsMalformedMembershipIsCutOffAndNotListenedToAfterwards() {
-        LocalNode node = scene.node("a");
+        LocalNode node = fixture.node("a");
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         node.p2p.metrics().bindTo(meters);
         byte[] malformed = frame(Protocols.MEMBERSHIP, "no membership message".getBytes(StandardCharsets.US_ASCII));
@@ -203,19 +203,19 @@ class HandshakeAbuseTests {
                         .functionCounter()
                         .count())
                 .isEqualTo(attacks.size());
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     /** An attacker with a genuine identity and the cookie links and sends that on the control stream. */
     private void assertCutOffAfter(byte[] attack, LocalNode node) {
-        RawConnection connection = scene.attacker().dial(AttackFixture.address(node));
+        RawConnection connection = fixture.attacker().dial(AttackFixture.address(node));
         attackers++;
         RawHandshake handshake = new RawHandshake(
-                connection, scene.handshakes("mallory" + attackers), System::currentTimeMillis, Integer.MAX_VALUE);
-        await().atMost(AttackFixture.PATIENCE)
+                connection, fixture.handshakes("mallory" + attackers), System::currentTimeMillis, Integer.MAX_VALUE);
+        await().atMost(AttackFixture.AWAIT_TIMEOUT)
                 .until(() -> handshake.isEstablished() && node.p2p.connections().size() == 1);
         RawConnection.write(handshake.control(), attack);
-        await().atMost(AttackFixture.PATIENCE)
+        await().atMost(AttackFixture.AWAIT_TIMEOUT)
                 .until(() -> connection.isClosed() && node.p2p.connections().isEmpty());
         assertThat(connection.closeCode()).isEqualTo(CloseReason.PROTOCOL_ERROR.code());
     }

@@ -20,16 +20,16 @@ final class HostileMember {
     final NodeId name;
     final RawConnection connection;
 
-    private final LoadAttackFixture siege;
+    private final LoadAttackFixture fixture;
     private final RawHandshake handshake;
     private final Map<Integer, Promise<QuicStreamChannel>> lanes = new HashMap<>();
 
-    HostileMember(LoadAttackFixture siege, RawConnection connection, HandshakeFactory handshakes, NodeId name) {
-        this.siege = siege;
+    HostileMember(LoadAttackFixture fixture, RawConnection connection, HandshakeFactory handshakes, NodeId name) {
+        this.fixture = fixture;
         this.connection = connection;
         this.name = name;
         handshake = new RawHandshake(connection, handshakes, System::currentTimeMillis, Integer.MAX_VALUE);
-        eventually().until(() -> handshake.isEstablished() && siege.isLinked(name));
+        eventually().until(() -> handshake.isEstablished() && fixture.isLinked(name));
     }
 
     /** Sends bytes on the control stream, be they frames or not. */
@@ -63,7 +63,7 @@ final class HostileMember {
 
     /** The node has ended the link for that reason, and only that one. */
     void awaitCutOff(CloseReason reason) {
-        eventually().until(() -> connection.isClosed() && !siege.isLinked(name));
+        eventually().until(() -> connection.isClosed() && !fixture.isLinked(name));
         assertThat(connection.closeCode()).isEqualTo(reason.code());
     }
 }

@@ -66,7 +66,7 @@ class HostilePeerTests {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             Link link = a.link(b);
-            await().atMost(TransportTestNode.PATIENCE)
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> {
                         for (int i = 0; i < 32 && b.ends.isEmpty() && a.ends.isEmpty(); i++) {
@@ -82,7 +82,7 @@ class HostilePeerTests {
     void streamBeforeItsTimeClosesTheConnection() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
-            a.authenticator.hasty = true;
+            a.authenticator.completesEarly = true;
             a.dial(b.address());
             await().until(() -> b.authenticator.reports.size() == 1);
             assertThat(b.authenticator.reports)
@@ -163,7 +163,7 @@ class HostilePeerTests {
     }
 
     @Test
-    void peerThatSaysNothingIsCutByTheTimeout() {
+    void silentPeerIsClosedByTheTimeout() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.named("b")
                         .handshakeTimeout(Duration.ofSeconds(3))
@@ -185,7 +185,7 @@ class HostilePeerTests {
                         .start();
                 RawPeer peer = new RawPeer(TestCertificate.fresh())) {
             RawConnection connection = peer.dial(b.address());
-            await().atMost(TransportTestNode.PATIENCE)
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                     .pollInterval(Duration.ofMillis(1))
                     .until(() -> {
                         connection.whenUp(HostilePeerTests::sendDatagrams);
@@ -262,7 +262,7 @@ class HostilePeerTests {
             await().until(() -> b.transport.statistics().handshakesShed() > 0);
             assertThat(b.transport.statistics().pendingHandshakes()).isLessThanOrEqualTo(8);
             // The budget has cut them all off.
-            await().atMost(TransportTestNode.PATIENCE)
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                     .until(() -> silent.transport.statistics().dials() == 0
                             && b.transport.statistics().pendingHandshakes() == 0);
             honest.link(b);
@@ -273,8 +273,8 @@ class HostilePeerTests {
     @Test
     void dialsBeyondTheCapAreRefused() {
         try (TransportTestNode a = TransportTestNode.start("a");
-                DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            PeerAddress address = new PeerAddress("127.0.0.1", deaf.getLocalPort());
+                DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            PeerAddress address = new PeerAddress("127.0.0.1", unresponsive.getLocalPort());
             a.run(() -> {
                 for (int i = 0; i < Dialler.MAX_DIALS + 1; i++) {
                     a.transport.dial(new DialRequest(address, null, 0, false, 30_000));

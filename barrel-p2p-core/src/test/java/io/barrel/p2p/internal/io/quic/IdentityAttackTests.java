@@ -34,37 +34,37 @@ class IdentityAttackTests {
     private static final byte HELLO = 1;
     private static final int KEY = 32;
 
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
     private static Path stolen;
 
     @BeforeAll
-    static void begin(@TempDir Path base, @TempDir Path loot) throws IOException {
-        siege = new LoadAttackFixture(base);
-        stolen = loot;
+    static void begin(@TempDir Path base, @TempDir Path stolenKeys) throws IOException {
+        fixture = new LoadAttackFixture(base);
+        stolen = stolenKeys;
         // What a thief of backups finds: the pins of the node, and the keys of its friend.
-        copy(AttackFixture.directory(siege.node).resolve("keys").resolve("trusted"), loot.resolve("trusted"));
-        copy(AttackFixture.directory(siege.peer).resolve("keys"), loot.resolve("keys"));
+        copy(AttackFixture.directory(fixture.node).resolve("keys").resolve("trusted"), stolenKeys.resolve("trusted"));
+        copy(AttackFixture.directory(fixture.peer).resolve("keys"), stolenKeys.resolve("keys"));
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     /** The pin of the friend is its public key: it can be shown, and proves nothing. */
     @Test
     void stolenPinDirectoryIsGoodForNoName() throws IOException {
-        byte[] publicKey = Files.readAllBytes(stolen.resolve("trusted").resolve(siege.peer.name.fileName() + ".pub"));
-        RawConnection connection = siege.dial();
-        speak(connection, siege.scene.handshakes("friend"), hello -> {
+        byte[] publicKey = Files.readAllBytes(stolen.resolve("trusted").resolve(fixture.peer.name.fileName() + ".pub"));
+        RawConnection connection = fixture.dial();
+        runHandshake(connection, fixture.fixture.handshakes("friend"), hello -> {
             System.arraycopy(publicKey, 0, hello, hello.length - KEY, KEY);
             return hello;
         });
 
-        siege.awaitRefusals(AuthFailure.SIGNATURE_INVALID, 1);
+        fixture.awaitRefusals(AuthFailure.SIGNATURE_INVALID, 1);
         eventually().untilAsserted(() -> assertThat(connection.refusal()).contains(AuthFailure.SIGNATURE_INVALID));
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     @Test
@@ -73,42 +73,42 @@ class IdentityAttackTests {
                         stolen.resolve("keys"),
                         stolen.resolve("quic"),
                         null,
-                        key -> siege.peer.name,
+                        key -> fixture.peer.name,
                         Clock.systemUTC(),
                         new SecureRandom())
                 .identity();
-        RawConnection connection = siege.dial();
-        speak(connection, siege.scene.handshakes("friend", friends, Cookie.of("a guess")), UnaryOperator.identity());
+        RawConnection connection = fixture.dial();
+        runHandshake(connection, fixture.fixture.handshakes("friend", friends, Cookie.of("a guess")), UnaryOperator.identity());
 
-        siege.awaitRefusals(AuthFailure.COOKIE_MISMATCH, 1);
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.awaitRefusals(AuthFailure.COOKIE_MISMATCH, 1);
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     @Test
     void cookieIsNotGoodForANameThatIsTaken() {
-        RawConnection connection = siege.dial();
-        speak(connection, siege.scene.handshakes("friend"), UnaryOperator.identity());
+        RawConnection connection = fixture.dial();
+        runHandshake(connection, fixture.fixture.handshakes("friend"), UnaryOperator.identity());
 
-        siege.awaitRefusals(AuthFailure.KEY_MISMATCH, 1);
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.awaitRefusals(AuthFailure.KEY_MISMATCH, 1);
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     /** That is what trust on first use means; it is logged, and under strict trust it does not happen. */
     @Test
     void cookieIsGoodForANewNameAndOnePin() {
-        siege.member("mallory");
+        fixture.member("mallory");
 
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @ParameterizedTest
     @MethodSource("names")
     void nameThatIsNoneIsRefusedAndNoFileIsMade(String name) {
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
-        RawConnection connection = siege.dial();
-        speak(
+        RawConnection connection = fixture.dial();
+        runHandshake(
                 connection,
-                siege.stranger(),
+                fixture.stranger(),
                 hello -> ByteBuffer.allocate(Short.BYTES + 2 + Short.BYTES + bytes.length + KEY)
                         .putShort((short) (2 + Short.BYTES + bytes.length + KEY))
                         .put(HELLO)
@@ -118,9 +118,9 @@ class IdentityAttackTests {
                         .put(new byte[KEY])
                         .array());
 
-        siege.awaitRefusals(AuthFailure.MALFORMED_MESSAGE, 1);
-        siege.assertUnharmed(siege.pinsOfStrangers());
-        assertThat(siege.base.resolveSibling("x@h.pub")).doesNotExist();
+        fixture.awaitRefusals(AuthFailure.MALFORMED_MESSAGE, 1);
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
+        assertThat(fixture.base.resolveSibling("x@h.pub")).doesNotExist();
     }
 
     static Stream<String> names() {
@@ -145,15 +145,15 @@ class IdentityAttackTests {
     @ParameterizedTest
     @MethodSource("awkwardNames")
     void awkwardNameGetsAFileOfItsOwnInTheDirectory(String name) throws IOException {
-        Path trusted = AttackFixture.directory(siege.node).resolve("keys").resolve("trusted");
+        Path trusted = AttackFixture.directory(fixture.node).resolve("keys").resolve("trusted");
         List<String> before = files(trusted);
-        HostileMember member = siege.member(name);
+        HostileMember member = fixture.member(name);
 
         eventually().until(() -> files(trusted).size() == before.size() + 1);
         assertThat(files(trusted)).containsAll(before).contains(member.name.fileName() + ".pub");
         assertThat(member.name.fileName()).matches("[a-z0-9_][a-z0-9_.@~-]*");
-        siege.node.p2p.trustStore().remove(member.name);
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.node.p2p.trustStore().remove(member.name);
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     static Stream<String> awkwardNames() {
@@ -167,7 +167,7 @@ class IdentityAttackTests {
     }
 
     /** A genuine handshake of which HELLO is changed. */
-    private static void speak(RawConnection connection, HandshakeFactory handshakes, UnaryOperator<byte[]> change) {
+    private static void runHandshake(RawConnection connection, HandshakeFactory handshakes, UnaryOperator<byte[]> change) {
         new RawHandshake(connection, handshakes, System::currentTimeMillis, Integer.MAX_VALUE, messages -> {
             ByteBuffer in = ByteBuffer.wrap(messages);
             while (in.hasRemaining()) {

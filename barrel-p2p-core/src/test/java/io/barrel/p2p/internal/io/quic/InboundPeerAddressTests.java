@@ -56,9 +56,9 @@ class InboundPeerAddressTests {
 
             copied.set(b.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[10_000]);
-            await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
             b.send(theirs, Protocols.MEMBERSHIP, new byte[1_000]);
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1);
 
             assertThat(seen(b, theirs)).isEqualTo(before);
             assertThat(received(observer)).isPositive().isLessThanOrEqualTo(3 * sent.get());
@@ -78,9 +78,9 @@ class InboundPeerAddressTests {
 
             nat.rebind();
             a.send(link, Protocols.MEMBERSHIP, new byte[10_000]);
-            await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
             b.send(theirs, Protocols.MEMBERSHIP, new byte[100_000]);
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1);
 
             assertThat(seen(b, theirs)).isNotEqualTo(before);
         }
@@ -152,7 +152,7 @@ class InboundPeerAddressTests {
             Link link = a.link(b, nat.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[10_000]);
             b.send(b.lastLink(), Protocols.MEMBERSHIP, new byte[100_000]);
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
             assertThat(a.ends).isEmpty();
         }
     }

@@ -29,14 +29,14 @@ final class InitialPackets {
     static InitialPackets capture(int count) throws IOException {
         List<byte[]> packets = new ArrayList<>();
         Set<String> connections = new HashSet<>();
-        try (DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        try (DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress());
                 RawPeer client = new RawPeer(TestCertificate.fresh())) {
-            deaf.setSoTimeout(TIMEOUT_MILLIS);
-            PeerAddress address = new PeerAddress("127.0.0.1", deaf.getLocalPort());
+            unresponsive.setSoTimeout(TIMEOUT_MILLIS);
+            PeerAddress address = new PeerAddress("127.0.0.1", unresponsive.getLocalPort());
             DatagramPacket packet = new DatagramPacket(new byte[2_000], 2_000);
             while (packets.size() < count) {
                 client.dial(address);
-                deaf.receive(packet);
+                unresponsive.receive(packet);
                 byte[] bytes = Arrays.copyOf(packet.getData(), packet.getLength());
                 int end = CONNECTION_ID + bytes[CONNECTION_ID_LENGTH];
                 if (connections.add(Arrays.toString(Arrays.copyOfRange(bytes, CONNECTION_ID, end)))) {

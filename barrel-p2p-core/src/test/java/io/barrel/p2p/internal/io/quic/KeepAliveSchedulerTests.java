@@ -13,7 +13,7 @@ class KeepAliveSchedulerTests {
     private static final long PERIOD = 100;
 
     private final ManualLoop loop = new ManualLoop();
-    private final KeepAliveScheduler turns = new KeepAliveScheduler(loop, PERIOD);
+    private final KeepAliveScheduler scheduler = new KeepAliveScheduler(loop, PERIOD);
     private final List<Long> checks = new ArrayList<>();
 
     private void check() {
@@ -22,9 +22,9 @@ class KeepAliveSchedulerTests {
 
     @Test
     void linksThatComeAtDifferentTimesAreCheckedAtTheSameTime() {
-        turns.register(this::check);
+        scheduler.register(this::check);
         loop.advance(PERIOD / 2);
-        turns.register(this::check);
+        scheduler.register(this::check);
         loop.advance(3 * PERIOD);
         assertThat(checks).containsExactly(PERIOD, 2 * PERIOD, 2 * PERIOD, 3 * PERIOD, 3 * PERIOD);
     }
@@ -32,9 +32,9 @@ class KeepAliveSchedulerTests {
     @Test
     void linkIsNotCheckedAfterItLeft() {
         Runnable check = this::check;
-        KeepAliveScheduler.Group turn = turns.register(check);
+        KeepAliveScheduler.Group group = scheduler.register(check);
         loop.advance(PERIOD);
-        turn.deregister(check);
+        group.deregister(check);
         loop.advance(10 * PERIOD);
         assertThat(checks).containsExactly(PERIOD);
     }
@@ -42,9 +42,9 @@ class KeepAliveSchedulerTests {
     @Test
     void linkThatLeavesDuringATickIsNotChecked() {
         Runnable last = this::check;
-        KeepAliveScheduler.Group[] turn = new KeepAliveScheduler.Group[1];
-        turns.register(() -> turn[0].deregister(last));
-        turn[0] = turns.register(last);
+        KeepAliveScheduler.Group[] group = new KeepAliveScheduler.Group[1];
+        scheduler.register(() -> group[0].deregister(last));
+        group[0] = scheduler.register(last);
         loop.advance(10 * PERIOD);
         assertThat(checks).isEmpty();
     }
@@ -52,7 +52,7 @@ class KeepAliveSchedulerTests {
     @Test
     void manyLinksFormSeveralGroups() {
         for (int i = 0; i < 3 * KeepAliveScheduler.LINKS_PER_GROUP; i++) {
-            turns.register(this::check);
+            scheduler.register(this::check);
             loop.advance(1);
         }
         loop.advance(2 * PERIOD);
@@ -65,7 +65,7 @@ class KeepAliveSchedulerTests {
     @Test
     void loopSleepsWhenAllLinksHaveLeft() {
         Runnable check = this::check;
-        turns.register(check).deregister(check);
+        scheduler.register(check).deregister(check);
         loop.advance(PERIOD);
         assertThat(loop.isIdle()).isTrue();
     }

@@ -35,21 +35,21 @@ class LengthAttackTests {
     /** Field 1 of a Protocol Buffers message, declared to have 2^31 - 1 bytes. */
     private static final byte[] HUGE_FIELD = {0x0A, -1, -1, -1, -1, 7};
 
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
     private static HandshakeFactory mallory;
 
     @BeforeAll
     static void begin(@TempDir Path base) {
-        siege = new LoadAttackFixture(base);
-        mallory = siege.scene.handshakes("mallory");
-        siege.member(mallory, NodeId.of("mallory@test"));
-        siege.assertUnharmed("mallory");
+        fixture = new LoadAttackFixture(base);
+        mallory = fixture.fixture.handshakes("mallory");
+        fixture.member(mallory, NodeId.of("mallory@test"));
+        fixture.assertUnharmed("mallory");
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     /** One byte more than the type may have, and as many as the prefix can encode. */
@@ -69,24 +69,24 @@ class LengthAttackTests {
         "9, 65535"
     })
     void authenticationMessageIsRefusedAtItsLength(int type, int length) {
-        RawConnection connection = siege.dial();
+        RawConnection connection = fixture.dial();
         connection.send(
                 ByteBuffer.allocate(3).putShort((short) length).put((byte) type).array());
 
         assertMalformed(connection);
-        assertThat(Stream.concat(siege.scene.warnings().stream(), siege.scene.debugLines().stream()))
+        assertThat(Stream.concat(fixture.fixture.warnings().stream(), fixture.fixture.debugLines().stream()))
                 .anyMatch(line -> line.contains("announces " + length) || line.contains("type " + type));
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("innerLengths")
     void lengthWithinAnAuthenticationMessageIsRefused(String what, byte[] bytes) {
-        RawConnection connection = siege.dial();
+        RawConnection connection = fixture.dial();
         connection.send(bytes);
 
         assertMalformed(connection);
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     static Stream<Object[]> innerLengths() {
@@ -99,41 +99,41 @@ class LengthAttackTests {
 
     @Test
     void lengthInSessionIsRefused() {
-        RawConnection connection = siege.dial();
-        new RawHandshake(connection, siege.stranger(), System::currentTimeMillis, 5, message -> {
+        RawConnection connection = fixture.dial();
+        new RawHandshake(connection, fixture.stranger(), System::currentTimeMillis, 5, message -> {
             boolean session = message[2] == SESSION;
             connection.send(session ? concat(bytes(0, 1 + HUGE_FIELD.length, SESSION), HUGE_FIELD) : message);
         });
 
         assertMalformed(connection);
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void longestTagIsHeldAndRefusedBeforeAuthentication() {
-        RawConnection connection = siege.dial();
+        RawConnection connection = fixture.dial();
         RawConnection.write(connection.open(QuicStreamType.UNIDIRECTIONAL, ""), tag(255));
 
         assertMalformed(connection);
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void longestTagOnALinkCostsItsStream() {
-        HostileMember member = siege.member(mallory, NodeId.of("mallory@test"));
-        double before = siege.count("streams.preamble.dropped");
+        HostileMember member = fixture.member(mallory, NodeId.of("mallory@test"));
+        double before = fixture.count("streams.preamble.dropped");
         RawConnection.write(member.connection.open(QuicStreamType.BIDIRECTIONAL, ""), tag(255));
 
-        eventually().until(() -> siege.count("streams.preamble.dropped") == before + 1);
-        assertThat(siege.isLinked(member.name)).isTrue();
-        siege.assertUnharmed("mallory");
+        eventually().until(() -> fixture.count("streams.preamble.dropped") == before + 1);
+        assertThat(fixture.isLinked(member.name)).isTrue();
+        fixture.assertUnharmed("mallory");
     }
 
     @ParameterizedTest
     @CsvSource({"false, 0", "false, 1064962", "false, 2147483647", "false, -1", "true, 0", "true, 1064962", "true, -1"})
     void frameIsRefusedAtItsLength(boolean onALane, int length) {
-        HostileMember member = siege.member(mallory, NodeId.of("mallory@test"));
-        double before = siege.count("transport.frames.malformed");
+        HostileMember member = fixture.member(mallory, NodeId.of("mallory@test"));
+        double before = fixture.count("transport.frames.malformed");
         byte[] attack = ByteBuffer.allocate(Integer.BYTES).putInt(length).array();
         if (onALane) {
             member.send(1, attack);
@@ -142,26 +142,26 @@ class LengthAttackTests {
         }
 
         member.awaitCutOff(CloseReason.PROTOCOL_ERROR);
-        assertThat(siege.count("transport.frames.malformed")).isEqualTo(before + 1);
-        siege.assertUnharmed("mallory");
+        assertThat(fixture.count("transport.frames.malformed")).isEqualTo(before + 1);
+        fixture.assertUnharmed("mallory");
     }
 
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("payloads")
     void lengthWithinAFrameIsRefused(String type, String what, int protocol, byte[] payload) {
-        HostileMember member = siege.member(mallory, NodeId.of("mallory@test"));
+        HostileMember member = fixture.member(mallory, NodeId.of("mallory@test"));
         double before = malformed(type);
         member.send(HostileMember.frame(protocol, ByteBuffer.wrap(payload)));
 
         member.awaitCutOff(CloseReason.PROTOCOL_ERROR);
         assertThat(malformed(type)).isEqualTo(before + 1);
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     private static double malformed(String type) {
         return type.equals("link")
-                ? siege.count("transport.frames.malformed")
-                : siege.count("messages", "type", type, "outcome", "malformed");
+                ? fixture.count("transport.frames.malformed")
+                : fixture.count("messages", "type", type, "outcome", "malformed");
     }
 
     static Stream<Object[]> payloads() {
@@ -185,7 +185,7 @@ class LengthAttackTests {
     }
 
     private static void assertMalformed(RawConnection connection) {
-        siege.awaitRefusals(AuthFailure.MALFORMED_MESSAGE, 1);
+        fixture.awaitRefusals(AuthFailure.MALFORMED_MESSAGE, 1);
         eventually().until(connection::isClosed);
         assertThat(connection.closeCode()).isEqualTo(CloseReason.AUTHENTICATION.code());
     }

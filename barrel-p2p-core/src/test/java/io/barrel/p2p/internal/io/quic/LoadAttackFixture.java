@@ -37,9 +37,9 @@ final class LoadAttackFixture implements AutoCloseable {
     private static final Duration SHORT = Duration.ofSeconds(1);
 
     /** For a handshake of which a thread may be paused for a while. */
-    private static final Duration AMPLE = Duration.ofSeconds(5);
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(5);
 
-    static final Duration PATIENCE = AttackFixture.PATIENCE;
+    static final Duration AWAIT_TIMEOUT = AttackFixture.AWAIT_TIMEOUT;
 
     /** What the process may grow by over all attacks, what attackers leave included; heap and direct memory, each. */
     private static final long GROWTH = 64 << 20;
@@ -47,7 +47,7 @@ final class LoadAttackFixture implements AutoCloseable {
     /** Calls that must be answered after an attack. */
     private static final int CALLS = 10;
 
-    final AttackFixture scene;
+    final AttackFixture fixture;
     final LocalNode node;
     final LocalNode peer;
     final PeerAddress target;
@@ -73,20 +73,20 @@ final class LoadAttackFixture implements AutoCloseable {
     }
 
     LoadAttackFixture(Path base) {
-        this(base, AMPLE);
+        this(base, LONG_TIMEOUT);
     }
 
     private LoadAttackFixture(Path base, Duration budget, int maxPending, int retryAbove) {
         this.base = base;
-        scene = new AttackFixture(base);
-        node = scene.node(
+        fixture = new AttackFixture(base);
+        node = fixture.node(
                 "victim",
                 budget,
                 builder -> builder.maxPendingHandshakes(maxPending).retryAbove(retryAbove));
         node.p2p.messaging().handle("echo", MessageHandler.replying(message -> message.payload()));
         node.p2p.metrics().bindTo(meters);
         target = AttackFixture.address(node);
-        peer = scene.node("friend", target);
+        peer = fixture.node("friend", target);
         eventually()
                 .until(() -> node.activePeers().contains(peer.name)
                         && node.p2p.roster().count(MemberStatus.ALIVE) == 2
@@ -101,7 +101,7 @@ final class LoadAttackFixture implements AutoCloseable {
 
     /** A wait that ends soon after what is waited for. */
     static ConditionFactory eventually() {
-        return await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
+        return await().atMost(AWAIT_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(5));
     }
 
     /** A connection of a fresh attacker with a certificate of its own. */
@@ -124,12 +124,12 @@ final class LoadAttackFixture implements AutoCloseable {
     /** Handshakes of a fresh identity with a fresh name that knows the cookie. */
     HandshakeFactory stranger() {
         names++;
-        return scene.handshakes("mallory" + names);
+        return fixture.handshakes("mallory" + names);
     }
 
     /** Somebody with a key and the cookie, linked to the node. */
     HostileMember member(String name) {
-        return member(scene.handshakes(name), NodeId.of(name + "@test"));
+        return member(fixture.handshakes(name), NodeId.of(name + "@test"));
     }
 
     HostileMember member(HandshakeFactory handshakes, NodeId name) {
@@ -162,7 +162,7 @@ final class LoadAttackFixture implements AutoCloseable {
     void awaitRefusals(AuthFailure reason, long count) {
         eventually().until(() -> refusals().getOrDefault(reason, 0L) >= count);
         assertThat(refusals()).containsExactly(Map.entry(reason, count));
-        scene.awaitRefusals(node, reason, count);
+        fixture.awaitRefusals(node, reason, count);
     }
 
     double count(String meter, String... tags) {
@@ -235,6 +235,6 @@ final class LoadAttackFixture implements AutoCloseable {
         caller.close();
         connections.forEach(RawConnection::close);
         attackers.forEach(RawPeer::close);
-        scene.close();
+        fixture.close();
     }
 }

@@ -18,7 +18,7 @@ final class LoopCost {
 
     private static final long GIVE_UP_NANOS = 500_000_000;
 
-    private final LoadAttackFixture siege;
+    private final LoadAttackFixture fixture;
     private final String attack;
     private final long cpu;
     private final long wall = System.nanoTime();
@@ -26,16 +26,16 @@ final class LoopCost {
     private final int answered;
     private long lost;
 
-    private LoopCost(LoadAttackFixture siege, String attack) {
-        this.siege = siege;
+    private LoopCost(LoadAttackFixture fixture, String attack) {
+        this.fixture = fixture;
         this.attack = attack;
-        cpu = siege.node.p2p.transport().loopNanos();
-        received = siege.node.p2p.transport().bytesReceived();
-        answered = siege.caller().answered();
+        cpu = fixture.node.p2p.transport().loopNanos();
+        received = fixture.node.p2p.transport().bytesReceived();
+        answered = fixture.caller().answered();
     }
 
-    static LoopCost begin(LoadAttackFixture siege, String attack) {
-        return new LoopCost(siege, attack);
+    static LoopCost begin(LoadAttackFixture fixture, String attack) {
+        return new LoopCost(fixture, attack);
     }
 
     /** Keeps the sender a little ahead of the loop, so that the loop is never without work and hardly a packet is lost. */
@@ -56,13 +56,13 @@ final class LoopCost {
     }
 
     private long missing(long sent) {
-        return sent - lost - (siege.node.p2p.transport().bytesReceived() - received);
+        return sent - lost - (fixture.node.p2p.transport().bytesReceived() - received);
     }
 
     /** All is sent: writes down what so many packets cost. */
     void end(int packets, long sent) {
         awaitHandled(sent, 0);
-        double micros = (siege.node.p2p.transport().loopNanos() - cpu) / 1e3;
+        double micros = (fixture.node.p2p.transport().loopNanos() - cpu) / 1e3;
         double seconds = (System.nanoTime() - wall) / 1e9;
         String line = String.format(
                 Locale.ROOT,
@@ -72,8 +72,8 @@ final class LoopCost {
                 packets / seconds,
                 micros / packets,
                 100 * micros / 1e6 / seconds,
-                siege.caller().micros(answered, 50),
-                siege.caller().micros(answered, 99));
+                fixture.caller().micros(answered, 50),
+                fixture.caller().micros(answered, 99));
         try {
             Files.createDirectories(EVIDENCE.getParent());
             if (!Files.exists(EVIDENCE)) {

@@ -38,7 +38,7 @@ class LossTests {
             a.run(() -> ours.watch(true));
             b.run(() -> theirs.watch(true));
             relay.cut();
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
             assertThat(a.ends).containsExactly(LOST);
             assertThat(b.ends).containsExactly(LOST);
         }
@@ -55,10 +55,10 @@ class LossTests {
             Link watched = a.link(b);
             Link unwatched = a.link(b);
             a.run(() -> watched.watch(true));
-            long heard = b.onLoop(() -> b.links.get(0).statistics().bytesReceived());
+            long receivedBytes = b.onLoop(() -> b.links.get(0).statistics().bytesReceived());
             // Ten keep-alives of a watched link pass; nothing ends.
-            await().atMost(TransportTestNode.PATIENCE)
-                    .until(() -> b.onLoop(() -> b.links.get(0).statistics().bytesReceived()) > heard + 10 * 30);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
+                    .until(() -> b.onLoop(() -> b.links.get(0).statistics().bytesReceived()) > receivedBytes + 10 * 30);
             assertThat(a.ends).isEmpty();
             assertThat(b.ends).isEmpty();
             a.send(unwatched, Protocols.MEMBERSHIP, new byte[1]);
@@ -81,7 +81,7 @@ class LossTests {
                 other.watch(false);
             });
             relay.cut();
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.ends.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1);
             assertThat(a.ends).containsExactly(LOST);
             assertThat(a.transport.statistics().links()).isEqualTo(1);
         }
@@ -108,7 +108,7 @@ class LossTests {
             });
             resumed.await();
             long before = a.onLoop(() -> link.statistics().bytesReceived());
-            await().atMost(TransportTestNode.PATIENCE)
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                     .until(() -> a.onLoop(() -> link.statistics().bytesReceived()) > before + 8 * 25);
             assertThat(a.ends).isEmpty();
             assertThat(b.ends).isEmpty();
@@ -120,8 +120,8 @@ class LossTests {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b");
                 UdpRelay relay = new UdpRelay(b.address(), new FirstConnection())) {
-            a.dial(relay.address(), true, TransportTestNode.PATIENCE.toMillis());
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.links.size() == 1 || a.dialFailures.size() == 1);
+            a.dial(relay.address(), true, TransportTestNode.AWAIT_TIMEOUT.toMillis());
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.links.size() == 1 || a.dialFailures.size() == 1);
             assertThat(a.dialFailures).isEmpty();
             await().until(() -> b.links.size() == 1);
             await().until(() -> a.transport.statistics().pendingHandshakes() == 0
@@ -171,7 +171,7 @@ class LossTests {
             Link link = a.link(b, relay.address());
             a.send(link, Protocols.MEMBERSHIP, new byte[] {1});
             b.send(b.lastLink(), Protocols.MEMBERSHIP, new byte[] {2});
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.frames.size() == 1 && b.frames.size() == 1);
             assertThat(a.dialFailures).isEmpty();
         }
     }
@@ -190,7 +190,7 @@ class LossTests {
                             ByteBuffer.allocate(1_000).putInt(i).rewind()));
                 }
             });
-            await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() == count);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == count);
             for (int i = 0; i < count; i++) {
                 assertThat(ByteBuffer.wrap(b.payloads().get(i)).getInt()).isEqualTo(i);
             }
@@ -207,7 +207,7 @@ class LossTests {
             b.run(() -> theirs.watch(true));
             relay.cut();
             a.run(() -> link.close(CloseReason.SHUTDOWN));
-            await().atMost(TransportTestNode.PATIENCE).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> a.ends.size() == 1 && b.ends.size() == 1);
             assertThat(a.ends).containsExactly(new LinkEnd(LinkEnd.By.US, CloseReason.SHUTDOWN));
             assertThat(b.ends).containsExactly(LOST);
         }
@@ -216,11 +216,11 @@ class LossTests {
     @Test
     void cancelledDialsLeaveNothingOpen() throws SocketException {
         try (TransportTestNode a = TransportTestNode.start("a");
-                DatagramSocket deaf = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            PeerAddress address = new PeerAddress("127.0.0.1", deaf.getLocalPort());
-            dialInVain(a, address, 10);
+                DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            PeerAddress address = new PeerAddress("127.0.0.1", unresponsive.getLocalPort());
+            dialAndFail(a, address, 10);
             int before = FileDescriptors.count();
-            dialInVain(a, address, 200);
+            dialAndFail(a, address, 200);
             assertThat(a.dialFailures)
                     .hasSize(210)
                     .allSatisfy(failure -> assertThat(failure.kind()).isEqualTo(DialFailure.Kind.UNREACHABLE));
@@ -230,11 +230,11 @@ class LossTests {
         }
     }
 
-    private static void dialInVain(TransportTestNode node, PeerAddress address, int count) {
+    private static void dialAndFail(TransportTestNode node, PeerAddress address, int count) {
         int wanted = node.dialFailures.size() + count;
         for (int i = 0; i < count; i++) {
             node.dial(address, true, 200);
         }
-        await().atMost(TransportTestNode.PATIENCE).until(() -> node.dialFailures.size() == wanted);
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> node.dialFailures.size() == wanted);
     }
 }

@@ -53,7 +53,7 @@ class MemberAttackTests {
     private static final MessageHandler ECHO = MessageHandler.replying(message -> message.payload());
 
     private static final List<P2pEvent> events = new CopyOnWriteArrayList<>();
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
     private static long ids;
 
     /** Greater than any a member has by itself, so that nobody has answered it yet. */
@@ -63,20 +63,20 @@ class MemberAttackTests {
 
     @BeforeAll
     static void begin(@TempDir Path base) {
-        siege = new LoadAttackFixture(base);
-        siege.node.p2p.subscribe(events::add);
-        siege.peer.p2p.subscribe(events::add);
+        fixture = new LoadAttackFixture(base);
+        fixture.node.p2p.subscribe(events::add);
+        fixture.peer.p2p.subscribe(events::add);
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     @BeforeEach
     void link() {
-        mallory = siege.member("mallory");
+        mallory = fixture.member("mallory");
         events.clear();
     }
 
@@ -86,65 +86,65 @@ class MemberAttackTests {
     void newsOfAMemberInTheNameOfAnotherIsRefused(int rank, int refutation, @Nullable String accuser) {
         Member friend = friend();
         NodeId by = accuser == null ? null : NodeId.of(accuser);
-        assertRefused("forged", () -> tell(delta(entry(friend, friend.incarnation(), refutation, rank, by))));
+        assertRefused("forged", () -> publish(delta(entry(friend, friend.incarnation(), refutation, rank, by))));
 
         assertThat(friend()).isEqualTo(friend);
         assertAllAlive();
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     /** Any member may send that, and the accused refutes it. */
     @ParameterizedTest
     @CsvSource({"1", "2"})
     void accusationOfALivingMemberIsAnsweredAndNobodyDies(int rank) {
-        tell(delta(entry(friend(), friend().incarnation(), ++refutation, rank, MALLORY)));
+        publish(delta(entry(friend(), friend().incarnation(), ++refutation, rank, MALLORY)));
 
-        eventually().until(() -> events.stream().anyMatch(event -> isSuspected(event, siege.peer.name)));
+        eventually().until(() -> events.stream().anyMatch(event -> isSuspected(event, fixture.peer.name)));
         assertAllAlive();
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void accusationOfTheNodeItselfIsAnsweredByIt() {
-        Member self = member(siege.node.name);
-        tell(delta(entry(self, self.incarnation(), ++refutation, DEAD, MALLORY)));
+        Member self = member(fixture.node.name);
+        publish(delta(entry(self, self.incarnation(), ++refutation, DEAD, MALLORY)));
 
-        eventually().until(() -> events.stream().anyMatch(event -> isSuspected(event, siege.node.name)));
+        eventually().until(() -> events.stream().anyMatch(event -> isSuspected(event, fixture.node.name)));
         assertAllAlive();
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void stampsOfTheFarFutureAreRefusedAndMoveNoClock() {
         long future = (System.currentTimeMillis() + Duration.ofDays(365).toMillis()) << 16;
         Member friend = friend();
-        assertRefused("clock_skew", () -> tell(delta(entry(friend, future, 0, SUSPECT, MALLORY))));
+        assertRefused("clock_skew", () -> publish(delta(entry(friend, future, 0, SUSPECT, MALLORY))));
         assertRefused(
                 "clock_skew",
-                () -> tell(SERVICES, ReplicaCodec.encodeEntries(List.of(service("time", MALLORY, 1, future)))));
+                () -> publish(SERVICES, ReplicaCodec.encodeEntries(List.of(service("time", MALLORY, 1, future)))));
 
         assertThat(friend()).isEqualTo(friend);
         assertAllAlive();
-        try (Subscription offer = siege.node.p2p.services().register("after", Map.of(), ECHO)) {
+        try (Subscription offer = fixture.node.p2p.services().register("after", Map.of(), ECHO)) {
             assertThat(offer).isNotNull();
             // A poisoned clock would timestamp this service so far ahead that the friend refused it.
-            eventually().until(() -> siege.peer.p2p.services().services().contains("after"));
+            eventually().until(() -> fixture.peer.p2p.services().services().contains("after"));
         }
-        assertThat(HybridClock.millis(member(siege.node.name).incarnation()))
+        assertThat(HybridClock.millis(member(fixture.node.name).incarnation()))
                 .isLessThanOrEqualTo(System.currentTimeMillis());
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void servicesInTheNameOfAnotherAreRefused() {
-        long stamp = System.currentTimeMillis() << 16;
-        ReplicaEntry offer = service("forged", siege.peer.name, friend().incarnation(), stamp);
+        long timestamp = System.currentTimeMillis() << 16;
+        ReplicaEntry offer = service("forged", fixture.peer.name, friend().incarnation(), timestamp);
         ReplicaEntry withdrawal = new ReplicaEntry(offer.key(), offer.version(), null);
         for (ReplicaEntry entry : List.of(offer, withdrawal)) {
-            assertRefused("forged", () -> tell(SERVICES, ReplicaCodec.encodeEntries(List.of(entry))));
+            assertRefused("forged", () -> publish(SERVICES, ReplicaCodec.encodeEntries(List.of(entry))));
         }
-        assertThat(siege.node.p2p.services().services()).doesNotContain("forged");
-        siege.assertUnharmed("mallory");
+        assertThat(fixture.node.p2p.services().services()).doesNotContain("forged");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
@@ -156,48 +156,48 @@ class MemberAttackTests {
         ReplicaEntry junk =
                 new ReplicaEntry(ByteString.copyFromUtf8("../../x"), honest.version(), ByteString.copyFromUtf8("junk"));
 
-        assertRefused("too_large", () -> tell(delta(bloated)));
-        assertRefused("malformed", () -> tell(delta(junk)));
-        assertRefused("malformed", () -> tell(SERVICES, ByteBuffer.wrap(new byte[] {-1, -1, -1})));
+        assertRefused("too_large", () -> publish(delta(bloated)));
+        assertRefused("malformed", () -> publish(delta(junk)));
+        assertRefused("malformed", () -> publish(SERVICES, ByteBuffer.wrap(new byte[] {-1, -1, -1})));
         assertAllAlive();
-        siege.assertUnharmed("mallory");
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void repeatedBroadcastIsDeliveredOnce() {
-        List<Broadcast> heard = new CopyOnWriteArrayList<>();
-        try (Subscription subscription = siege.node.p2p.gossip().subscribe("prices", heard::add)) {
+        List<Broadcast> delivered = new CopyOnWriteArrayList<>();
+        try (Subscription subscription = fixture.node.p2p.gossip().subscribe("prices", delivered::add)) {
             assertThat(subscription).isNotNull();
             GossipMessage price = push("prices", MALLORY, 0, ByteBuffer.wrap(new byte[] {7}));
             for (int i = 0; i < 1_000; i++) {
-                say(price);
+                sendGossip(price);
             }
-            double received = siege.count("plumtree.gossip.received");
-            say(push("prices", MALLORY, 0, ByteBuffer.wrap(new byte[] {8})));
-            eventually().until(() -> heard.size() == 2 && siege.count("plumtree.gossip.received") >= received);
+            double received = fixture.count("plumtree.gossip.received");
+            sendGossip(push("prices", MALLORY, 0, ByteBuffer.wrap(new byte[] {8})));
+            eventually().until(() -> delivered.size() == 2 && fixture.count("plumtree.gossip.received") >= received);
         }
-        assertThat(heard).extracting(broadcast -> broadcast.payload().get(0)).containsExactly((byte) 7, (byte) 8);
-        siege.assertUnharmed("mallory");
+        assertThat(delivered).extracting(broadcast -> broadcast.payload().get(0)).containsExactly((byte) 7, (byte) 8);
+        fixture.assertUnharmed("mallory");
     }
 
     @Test
     void broadcastInTheNameOfAnotherPublisherIsRefused() {
-        assertRefused("forged", () -> say(push("prices", siege.peer.name, 0, ByteBuffer.allocate(1))));
-        assertRefused("forged", () -> say(push("prices", siege.node.name, 0, ByteBuffer.allocate(1))));
-        siege.assertUnharmed("mallory");
+        assertRefused("forged", () -> sendGossip(push("prices", fixture.peer.name, 0, ByteBuffer.allocate(1))));
+        assertRefused("forged", () -> sendGossip(push("prices", fixture.node.name, 0, ByteBuffer.allocate(1))));
+        fixture.assertUnharmed("mallory");
     }
 
     private static void assertRefused(String refusal, Runnable attack) {
-        double before = siege.count("refused", "refusal", refusal);
+        double before = fixture.count("refused", "refusal", refusal);
         attack.run();
-        eventually().until(() -> siege.count("refused", "refusal", refusal) == before + 1);
+        eventually().until(() -> fixture.count("refused", "refusal", refusal) == before + 1);
     }
 
     private static void assertAllAlive() {
         assertThat(events).noneMatch(MemberDown.class::isInstance);
         eventually()
-                .until(() -> siege.node.p2p.roster().count(MemberStatus.ALIVE) == 2
-                        && siege.peer.p2p.roster().count(MemberStatus.ALIVE) == 2);
+                .until(() -> fixture.node.p2p.roster().count(MemberStatus.ALIVE) == 2
+                        && fixture.peer.p2p.roster().count(MemberStatus.ALIVE) == 2);
     }
 
     private static boolean isSuspected(P2pEvent event, NodeId member) {
@@ -205,26 +205,26 @@ class MemberAttackTests {
     }
 
     private static Member friend() {
-        return member(siege.peer.name);
+        return member(fixture.peer.name);
     }
 
     private static Member member(NodeId name) {
-        return siege.node.p2p.roster().member(name).orElseThrow();
+        return fixture.node.p2p.roster().member(name).orElseThrow();
     }
 
-    private void tell(RosterBroadcast news) {
-        tell(ROSTER, RosterCodec.encode(news));
+    private void publish(RosterBroadcast update) {
+        publish(ROSTER, RosterCodec.encode(update));
     }
 
-    private void tell(String topic, ByteBuffer payload) {
-        say(push(topic, MALLORY, 0, payload));
+    private void publish(String topic, ByteBuffer payload) {
+        sendGossip(push(topic, MALLORY, 0, payload));
     }
 
     private static GossipMessage push(String topic, NodeId origin, int round, ByteBuffer payload) {
         return new GossipMessage.Push(new MessageId(ids, ++ids), topic, origin, round, payload);
     }
 
-    private void say(GossipMessage message) {
+    private void sendGossip(GossipMessage message) {
         mallory.send(NodeFrames.encode(new GossipFrame(0, message)));
     }
 
@@ -253,10 +253,10 @@ class MemberAttackTests {
                 value.build().toByteString());
     }
 
-    private static ReplicaEntry service(String service, NodeId node, long incarnation, long stamp) {
+    private static ReplicaEntry service(String service, NodeId node, long incarnation, long timestamp) {
         ByteBuffer version = ByteBuffer.allocate(2 * Long.BYTES)
                 .putLong(incarnation)
-                .putLong(stamp)
+                .putLong(timestamp)
                 .flip();
         return new ReplicaEntry(
                 ByteString.copyFromUtf8(service + '\0' + node),

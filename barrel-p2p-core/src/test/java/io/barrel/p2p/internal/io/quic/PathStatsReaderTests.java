@@ -35,7 +35,7 @@ class PathStatsReaderTests {
     private void sendMuch(Link link) {
         int before = b.frames.size();
         a.send(link, Protocols.MEMBERSHIP, new byte[BYTES]);
-        await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() > before);
+        await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() > before);
     }
 
     @Test
@@ -71,7 +71,7 @@ class PathStatsReaderTests {
             assertThat(path.packetsLost()).isPositive().isLessThan(path.packetsSent());
 
             a.run(() -> link.close(CloseReason.SHUTDOWN));
-            await().atMost(TransportTestNode.PATIENCE).until(() -> !a.ends.isEmpty());
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.ends.isEmpty());
             assertThat(a.onLoop(link::path)).isEmpty();
             assertThat(a.transport.statistics().packetsSent()).isGreaterThanOrEqualTo(path.packetsSent());
             assertThat(a.transport.statistics().packetsLost()).isGreaterThanOrEqualTo(path.packetsLost());
@@ -100,7 +100,7 @@ class PathStatsReaderTests {
             nat.rebind();
             sendMuch(link);
 
-            await().atMost(TransportTestNode.PATIENCE)
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT)
                     .until(() -> !path(b, theirs).address().equals(before));
             assertThat(path(b, theirs).roundTrip()).isPositive();
             assertThat(b.ends).isEmpty();

@@ -88,7 +88,7 @@ class QuicTransportTests {
                 link.send(new Frame(Protocols.MEMBERSHIP, ByteBuffer.wrap(large)));
                 link.send(new Frame(Protocols.MEMBERSHIP, ByteBuffer.allocate(0)));
             });
-            await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() == count + 2);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == count + 2);
             List<byte[]> payloads = b.payloads();
             for (int i = 0; i < count; i++) {
                 assertThat(ByteBuffer.wrap(payloads.get(i)).getInt()).isEqualTo(i);
@@ -101,7 +101,7 @@ class QuicTransportTests {
     }
 
     @Test
-    void framesOfOneTurnShareDatagrams() {
+    void framesOfOneLoopIterationShareDatagrams() {
         try (TransportTestNode a = TransportTestNode.start("a");
                 TransportTestNode b = TransportTestNode.start("b")) {
             Link link = a.link(b);

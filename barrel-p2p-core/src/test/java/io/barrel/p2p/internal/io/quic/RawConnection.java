@@ -34,14 +34,14 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
     private static final int FAIL = 5;
 
     /** More than any handshake sends; what follows are lanes. */
-    private static final int MOST_HEARD = 16 << 10;
+    private static final int MAX_RECEIVED = 16 << 10;
 
     private final EventLoop loop;
     private final Promise<QuicChannel> up;
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private Consumer<byte[]> receiver = bytes -> {};
     private @Nullable Promise<QuicStreamChannel> authentication;
-    private volatile byte[] heard = {};
+    private volatile byte[] receivedBytes = {};
     private volatile boolean reads = true;
     private volatile boolean closed;
     private volatile int closeCode = -1;
@@ -64,8 +64,8 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
     void onReceived(Consumer<byte[]> task) {
         whenUp(channel -> {
             receiver = task;
-            if (heard.length > 0) {
-                task.accept(heard);
+            if (receivedBytes.length > 0) {
+                task.accept(receivedBytes);
             }
         });
     }
@@ -131,12 +131,12 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
 
     /** What the other end sent on its authentication stream, tag excluded. */
     byte[] receivedMessages() {
-        return heard;
+        return receivedBytes;
     }
 
     /** The reason of the FAIL message the other end sent. */
     Optional<AuthFailure> refusal() {
-        ByteBuffer in = ByteBuffer.wrap(heard);
+        ByteBuffer in = ByteBuffer.wrap(receivedBytes);
         while (in.remaining() > Short.BYTES) {
             byte[] body = new byte[Math.min(in.getShort() & 0xFFFF, in.remaining())];
             in.get(body);
@@ -177,14 +177,14 @@ final class RawConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void received(byte[] bytes) {
-        if (received.size() > MOST_HEARD) {
+        if (received.size() > MAX_RECEIVED) {
             return;
         }
         int before = Math.max(received.size(), PREAMBLE);
         received.writeBytes(bytes);
         byte[] all = received.toByteArray();
         if (all.length > before) {
-            heard = Arrays.copyOfRange(all, PREAMBLE, all.length);
+            receivedBytes = Arrays.copyOfRange(all, PREAMBLE, all.length);
             receiver.accept(Arrays.copyOfRange(all, before, all.length));
         }
     }

@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
 final class RawHandshake {
 
     /** What it sent, one element for each send. */
-    final List<byte[]> said = new CopyOnWriteArrayList<>();
+    final List<byte[]> sent = new CopyOnWriteArrayList<>();
 
     private final RawConnection connection;
     private final LongSupplier clock;
-    private final int speaks;
-    private final Consumer<byte[]> mouth;
+    private final int maxSends;
+    private final Consumer<byte[]> sink;
     private volatile @Nullable Handshake machine;
     private volatile @Nullable AuthFailure failure;
     private volatile @Nullable Promise<QuicStreamChannel> control;
@@ -33,23 +33,23 @@ final class RawHandshake {
     /**
      * Starts when the connection is up.
      *
-     * @param speaks how many times it sends before it falls silent, the opening of the control stream included
+     * @param maxSends how many times it sends before it falls silent, the opening of the control stream included
      */
-    RawHandshake(RawConnection connection, Handshake.Factory handshakes, LongSupplier clock, int speaks) {
-        this(connection, handshakes, clock, speaks, connection::send);
+    RawHandshake(RawConnection connection, Handshake.Factory handshakes, LongSupplier clock, int maxSends) {
+        this(connection, handshakes, clock, maxSends, connection::send);
     }
 
-    /** Starts when the connection is up, and leaves it to {@code mouth} how its output gets to the other end. */
+    /** Starts when the connection is up, and leaves it to {@code sink} how its output gets to the other end. */
     RawHandshake(
             RawConnection connection,
             Handshake.Factory handshakes,
             LongSupplier clock,
-            int speaks,
-            Consumer<byte[]> mouth) {
+            int maxSends,
+            Consumer<byte[]> sink) {
         this.connection = connection;
         this.clock = clock;
-        this.speaks = speaks;
-        this.mouth = mouth;
+        this.maxSends = maxSends;
+        this.sink = sink;
         connection.whenUp(channel -> start(channel, handshakes));
     }
 
@@ -78,9 +78,9 @@ final class RawHandshake {
         if (output instanceof HandshakeOutput.Send send) {
             byte[] bytes = new byte[send.bytes().remaining()];
             send.bytes().get(bytes);
-            if (said.size() < speaks) {
-                said.add(bytes);
-                mouth.accept(bytes);
+            if (sent.size() < maxSends) {
+                sent.add(bytes);
+                sink.accept(bytes);
             }
         } else if (output instanceof HandshakeOutput.Admit) {
             channel.eventLoop().execute(() -> feed(new HandshakeInput.Admission(null)));
@@ -88,7 +88,7 @@ final class RawHandshake {
             channel.eventLoop().execute(() -> feed(new HandshakeInput.PinStored(null)));
         } else if (output instanceof HandshakeOutput.Failed failed) {
             failure = failed.reason();
-        } else if (output instanceof HandshakeOutput.Established && said.size() < speaks) {
+        } else if (output instanceof HandshakeOutput.Established && sent.size() < maxSends) {
             control = connection.open(QuicStreamType.BIDIRECTIONAL, QuicConnection.CONTROL_TAG);
         }
     }

@@ -32,117 +32,117 @@ class RelayAttackTests {
     @TempDir
     Path base;
 
-    private AttackFixture scene;
+    private AttackFixture fixture;
 
     @BeforeEach
     void open() {
-        scene = new AttackFixture(base);
+        fixture = new AttackFixture(base);
     }
 
     @AfterEach
     void close() {
-        scene.close();
+        fixture.close();
     }
 
     @Test
     void manInTheMiddleOfTwoTlsLegsIsRefusedByBothEndsOnTheirOwn() {
-        LocalNode server = scene.node("a");
-        RawPeer middle = scene.attacker();
+        LocalNode server = fixture.node("a");
+        RawPeer middle = fixture.attacker();
 
-        LocalNode client = scene.node("b", relay(middle, middle, AttackFixture.address(server)));
+        LocalNode client = fixture.node("b", relay(middle, middle, AttackFixture.address(server)));
 
         assertBothRefuseTheSignature(server, client);
     }
 
     @Test
     void manInTheMiddleWithTheServersOwnCertificateIsRefusedByBothEndsOnTheirOwn() throws Exception {
-        LocalNode server = scene.node("a");
-        RawPeer front = scene.attacker(certificateOf(server));
-        RawPeer back = scene.attacker();
+        LocalNode server = fixture.node("a");
+        RawPeer front = fixture.attacker(certificateOf(server));
+        RawPeer back = fixture.attacker();
 
-        LocalNode client = scene.node("b", relay(front, back, AttackFixture.address(server)));
+        LocalNode client = fixture.node("b", relay(front, back, AttackFixture.address(server)));
 
         assertBothRefuseTheSignature(server, client);
     }
 
     @Test
     void manInTheMiddleThatPresentsTheServersCertificateToTheServerIsTheEndOfIt() throws Exception {
-        LocalNode server = scene.node("a");
-        RawPeer middle = scene.attacker(certificateOf(server));
+        LocalNode server = fixture.node("a");
+        RawPeer middle = fixture.attacker(certificateOf(server));
 
-        LocalNode client = scene.node("b", relay(middle, middle, AttackFixture.address(server)));
+        LocalNode client = fixture.node("b", relay(middle, middle, AttackFixture.address(server)));
 
-        scene.awaitRefusals(server, AuthFailure.CHANNEL_BINDING_FAILED, 1);
-        scene.awaitRefusals(client, AuthFailure.CHANNEL_BINDING_FAILED, 1);
+        fixture.awaitRefusals(server, AuthFailure.CHANNEL_BINDING_FAILED, 1);
+        fixture.awaitRefusals(client, AuthFailure.CHANNEL_BINDING_FAILED, 1);
         AttackFixture.assertUntouched(server);
         AttackFixture.assertUntouched(client);
-        scene.assertServes(server);
+        fixture.assertServes(server);
     }
 
     @Test
     void reflectionOverTwoConnectionsEndsAsSelf() {
-        LocalNode node = scene.node("a");
-        RawPeer mirror = scene.attacker();
+        LocalNode node = fixture.node("a");
+        RawPeer mirror = fixture.attacker();
         RawConnection one = mirror.dial(AttackFixture.address(node));
         RawConnection other = mirror.dial(AttackFixture.address(node));
         one.onReceived(other::send);
         other.onReceived(one::send);
 
-        await().atMost(AttackFixture.PATIENCE).until(() -> one.isClosed() && other.isClosed());
+        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(() -> one.isClosed() && other.isClosed());
 
         // What came before the end of a connection may be read after it.
         await().untilAsserted(() -> assertThat(List.of(one.refusal(), other.refusal()))
                 .allSatisfy(refusal -> assertThat(refusal).contains(AuthFailure.SELF)));
-        assertThat(scene.debugLines())
+        assertThat(fixture.debugLines())
                 .filteredOn(line -> line.contains("reason=self"))
                 .hasSize(2);
         // A node that meets itself is not a failure, however often an attacker makes it look so.
         assertThat(AttackFixture.failures(node)).isEmpty();
         AttackFixture.assertUntouched(node);
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     @Test
     void replayedResponseIsRefused() {
-        LocalNode node = scene.node("a");
-        RawPeer attacker = scene.attacker();
+        LocalNode node = fixture.node("a");
+        RawPeer attacker = fixture.attacker();
         RawConnection first = attacker.dial(AttackFixture.address(node));
         // HELLO with CHALLENGE, then RESPONSE: the node has accepted the signature when it sends OK.
-        RawHandshake genuine = new RawHandshake(first, scene.handshakes("mallory"), System::currentTimeMillis, 2);
+        RawHandshake genuine = new RawHandshake(first, fixture.handshakes("mallory"), System::currentTimeMillis, 2);
         int helloChallengeResponse = 2 + 1 + 1 + 2 + 6 + 32 + 2 + 41 + 2 + 65;
-        await().atMost(AttackFixture.PATIENCE).until(() -> first.receivedMessages().length > helloChallengeResponse);
+        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(() -> first.receivedMessages().length > helloChallengeResponse);
         assertThat(first.refusal()).isEmpty();
-        List<byte[]> recorded = List.copyOf(genuine.said);
+        List<byte[]> recorded = List.copyOf(genuine.sent);
         assertThat(recorded).hasSize(2);
         first.close();
 
         RawConnection second = attacker.dial(AttackFixture.address(node));
         recorded.forEach(second::send);
 
-        scene.awaitRefusals(node, AuthFailure.SIGNATURE_INVALID, 1);
-        await().atMost(AttackFixture.PATIENCE).until(second::isClosed);
+        fixture.awaitRefusals(node, AuthFailure.SIGNATURE_INVALID, 1);
+        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(second::isClosed);
         await().untilAsserted(() -> assertThat(second.refusal()).contains(AuthFailure.SIGNATURE_INVALID));
         AttackFixture.assertUntouched(node);
-        scene.assertServes(node);
+        fixture.assertServes(node);
     }
 
     @Test
     void anyLostPacketOfTheHandshakeDelaysTheLinkAndFailsNothing() {
-        LocalNode node = scene.node("a");
+        LocalNode node = fixture.node("a");
         List<LocalNode> clients = new ArrayList<>();
         AtomicInteger lost = new AtomicInteger();
         for (int packet = 0; packet < 14; packet++) {
             int unlucky = packet;
-            UdpRelay relay = scene.relay(AttackFixture.address(node), (toServer, number) -> {
+            UdpRelay relay = fixture.relay(AttackFixture.address(node), (toServer, number) -> {
                 if (number == unlucky) {
                     lost.incrementAndGet();
                 }
                 return number == unlucky;
             });
-            clients.add(scene.node("c" + packet, relay.address()));
+            clients.add(fixture.node("c" + packet, relay.address()));
         }
 
-        await().atMost(AttackFixture.PATIENCE)
+        await().atMost(AttackFixture.AWAIT_TIMEOUT)
                 .until(() -> lost.get() == 14
                         && clients.stream()
                                 .noneMatch(client -> client.activePeers().isEmpty())
@@ -150,7 +150,7 @@ class RelayAttackTests {
 
         clients.forEach(client -> assertThat(AttackFixture.failures(client)).isEmpty());
         assertThat(AttackFixture.failures(node)).isEmpty();
-        assertThat(scene.warnings()).isEmpty();
+        assertThat(fixture.warnings()).isEmpty();
     }
 
     /** Passes the authentication streams on between the node that dials {@code front} and the server that {@code back} dials. */
@@ -163,10 +163,10 @@ class RelayAttackTests {
     }
 
     private void assertBothRefuseTheSignature(LocalNode server, LocalNode client) {
-        scene.awaitRefusals(server, AuthFailure.SIGNATURE_INVALID, 1);
-        scene.awaitRefusals(client, AuthFailure.SIGNATURE_INVALID, 1);
-        await().atMost(AttackFixture.PATIENCE).untilAsserted(() -> {
-            List<String> own = scene.warnings().stream()
+        fixture.awaitRefusals(server, AuthFailure.SIGNATURE_INVALID, 1);
+        fixture.awaitRefusals(client, AuthFailure.SIGNATURE_INVALID, 1);
+        await().atMost(AttackFixture.AWAIT_TIMEOUT).untilAsserted(() -> {
+            List<String> own = fixture.warnings().stream()
                     .filter(line -> line.contains("reason=signature_invalid byPeer=false"))
                     .toList();
             assertThat(own).anyMatch(line -> line.contains("incoming=true") && line.contains("peer=" + client.name));
@@ -174,7 +174,7 @@ class RelayAttackTests {
         });
         AttackFixture.assertUntouched(server);
         AttackFixture.assertUntouched(client);
-        scene.assertServes(server);
+        fixture.assertServes(server);
     }
 
     /** As when one SSL bundle is rolled out to a whole cluster, and one of its nodes is not to be trusted. */

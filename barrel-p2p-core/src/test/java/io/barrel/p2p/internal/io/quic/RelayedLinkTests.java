@@ -29,14 +29,14 @@ class RelayedLinkTests {
             forward(a, b);
             forward(b, a);
             a.run(() ->
-                    a.transport.dial(DialRequest.over(ROUTE, b.address(), 0, TransportTestNode.PATIENCE.toMillis())));
-            await().atMost(TransportTestNode.PATIENCE).until(() -> !a.links.isEmpty());
+                    a.transport.dial(DialRequest.over(ROUTE, b.address(), 0, TransportTestNode.AWAIT_TIMEOUT.toMillis())));
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
             a.send(a.lastLink(), Protocols.MEMBERSHIP, new byte[10_000]);
-            await().atMost(TransportTestNode.PATIENCE).until(() -> b.frames.size() == 1);
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);
 
             a.run(() -> a.lastLink().close(CloseReason.IDLE));
 
-            await().atMost(TransportTestNode.PATIENCE).until(() -> !a.ends.isEmpty() && !b.ends.isEmpty());
+            await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.ends.isEmpty() && !b.ends.isEmpty());
         }
 
         assertThat(packetSizes).isNotEmpty().doesNotContain(0);

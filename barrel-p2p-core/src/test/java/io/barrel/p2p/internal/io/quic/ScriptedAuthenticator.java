@@ -47,7 +47,7 @@ class ScriptedAuthenticator implements Authenticator {
     volatile boolean silent;
 
     /** Whether a client claims to be done before it has begun. */
-    volatile boolean hasty;
+    volatile boolean completesEarly;
 
     ScriptedAuthenticator(NodeId self) {
         this.self = self;
@@ -60,13 +60,13 @@ class ScriptedAuthenticator implements Authenticator {
     }
 
     @Override
-    public void admit(AuthenticatedPeer peer, boolean incoming, Consumer<@Nullable AuthFailure> answer) {
-        answer.accept(refusal);
+    public void admit(AuthenticatedPeer peer, boolean incoming, Consumer<@Nullable AuthFailure> callback) {
+        callback.accept(refusal);
     }
 
     @Override
-    public void storePin(PinChange change, Consumer<@Nullable AuthFailure> answer) {
-        answer.accept(null);
+    public void storePin(PinChange change, Consumer<@Nullable AuthFailure> callback) {
+        callback.accept(null);
     }
 
     @Override
@@ -98,7 +98,7 @@ class ScriptedAuthenticator implements Authenticator {
             }
             if (connection.localCertificate() == null || connection.peerCertificate() == null) {
                 fail(AuthFailure.CHANNEL_BINDING_FAILED, false);
-            } else if (client && hasty) {
+            } else if (client && completesEarly) {
                 peer = peer(self);
                 established();
             } else if (client) {
@@ -108,7 +108,7 @@ class ScriptedAuthenticator implements Authenticator {
 
         private void hello() {
             byte[] name = self.value().getBytes(StandardCharsets.US_ASCII);
-            say(
+            sendMessage(
                     'H',
                     ByteBuffer.allocate(8 + name.length)
                             .putLong(linkId)
@@ -116,7 +116,7 @@ class ScriptedAuthenticator implements Authenticator {
                             .array());
         }
 
-        private void say(char type, byte[] body) {
+        private void sendMessage(char type, byte[] body) {
             outputs.accept(new HandshakeOutput.Send(ByteBuffer.allocate(3 + body.length)
                     .putShort((short) (1 + body.length))
                     .put((byte) type)
@@ -127,7 +127,7 @@ class ScriptedAuthenticator implements Authenticator {
         private void fail(AuthFailure reason, boolean byPeer) {
             over = true;
             if (!byPeer) {
-                say('F', reason.word().getBytes(StandardCharsets.US_ASCII));
+                sendMessage('F', reason.word().getBytes(StandardCharsets.US_ASCII));
             }
             outputs.accept(new HandshakeOutput.Failed(
                     reason, peer == null ? null : peer.node(), byPeer, "scripted " + reason.word()));

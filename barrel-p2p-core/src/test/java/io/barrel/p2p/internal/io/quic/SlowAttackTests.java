@@ -31,29 +31,29 @@ class SlowAttackTests {
 
     private static final Duration BUDGET = Duration.ofSeconds(3);
 
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
 
     private final List<RawConnection> slow = new ArrayList<>();
 
     @BeforeAll
     static void begin(@TempDir Path base) {
-        siege = new LoadAttackFixture(base, BUDGET);
+        fixture = new LoadAttackFixture(base, BUDGET);
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     @Test
     void handshakesThatStopBeforeEachOfTheirMessagesEndWithTheBudget() {
-        slow.add(siege.dial());
+        slow.add(fixture.dial());
         write(new byte[] {15, 'b', 'a'});
         for (int messages = 0; messages <= MESSAGES; messages++) {
-            int most = messages;
-            speak((connection, number, message) -> {
-                if (number < most) {
+            int max = messages;
+            runHandshake((connection, number, message) -> {
+                if (number < max) {
                     connection.send(message);
                 }
             });
@@ -65,7 +65,7 @@ class SlowAttackTests {
     void handshakesThatStopInEachOfTheirMessagesEndWithTheBudget() {
         for (int broken = 0; broken < MESSAGES; broken++) {
             int at = broken;
-            speak((connection, number, message) -> {
+            runHandshake((connection, number, message) -> {
                 if (number < at) {
                     connection.send(message);
                 } else if (number == at) {
@@ -83,7 +83,7 @@ class SlowAttackTests {
         for (int first = 0; first < MESSAGES; first++) {
             int from = first;
             Drip drip = new Drip();
-            speak((connection, number, message) -> {
+            runHandshake((connection, number, message) -> {
                 if (number < from) {
                     connection.send(message);
                 } else {
@@ -96,15 +96,15 @@ class SlowAttackTests {
 
     /** What becomes of each message of a genuine handshake. */
     private interface Transcript {
-        void say(RawConnection connection, int number, byte[] message);
+        void send(RawConnection connection, int number, byte[] message);
     }
 
-    private void speak(Transcript speech) {
-        RawConnection connection = siege.dial();
+    private void runHandshake(Transcript transcript) {
+        RawConnection connection = fixture.dial();
         slow.add(connection);
         new RawHandshake(
                 connection,
-                siege.stranger(),
+                fixture.stranger(),
                 System::currentTimeMillis,
                 // The control stream stays closed: a server that sent its SESSION waits for it.
                 5,
@@ -117,7 +117,7 @@ class SlowAttackTests {
                         while (in.hasRemaining()) {
                             byte[] message = new byte[Short.BYTES + in.getShort(in.position())];
                             in.get(message);
-                            speech.say(connection, number++, message);
+                            transcript.send(connection, number++, message);
                         }
                     }
                 });
@@ -126,7 +126,7 @@ class SlowAttackTests {
     }
 
     private void write(byte[] bytes) {
-        RawConnection connection = siege.dial();
+        RawConnection connection = fixture.dial();
         RawConnection.write(connection.open(QuicStreamType.UNIDIRECTIONAL, ""), bytes);
         slow.add(connection);
     }
@@ -157,8 +157,8 @@ class SlowAttackTests {
 
     /** Each is counted as timed out; those that came as far as SESSION may have left a pin of their own names. */
     private void assertCutByTheBudget() {
-        siege.awaitRefusals(AuthFailure.HANDSHAKE_TIMEOUT, slow.size());
+        fixture.awaitRefusals(AuthFailure.HANDSHAKE_TIMEOUT, slow.size());
         eventually().until(() -> slow.stream().allMatch(RawConnection::isClosed));
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 }

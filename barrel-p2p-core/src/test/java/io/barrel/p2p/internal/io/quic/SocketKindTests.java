@@ -37,7 +37,7 @@ class SocketKindTests {
             from.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(CONTENT), to.localAddress()))
                     .syncUninterruptibly();
 
-            assertThat(received).succeedsWithin(TransportTestNode.PATIENCE).satisfies(packet -> {
+            assertThat(received).succeedsWithin(TransportTestNode.AWAIT_TIMEOUT).satisfies(packet -> {
                 assertThat(packet.content()).isEqualTo(Unpooled.wrappedBuffer(CONTENT));
                 assertThat(packet.sender()).isEqualTo(from.localAddress());
             });

@@ -76,13 +76,13 @@ final class Spoofers implements AutoCloseable {
 
     Received receivedPackets() throws IOException {
         long bytes = 0;
-        double most = 0;
+        double max = 0;
         for (int i = 0; i < sent.length; i++) {
             drain(i);
             bytes += received[i];
-            most = Math.max(most, (double) received[i] / sent[i]);
+            max = Math.max(max, (double) received[i] / sent[i]);
         }
-        return new Received(retries, bytes, most);
+        return new Received(retries, bytes, max);
     }
 
     @Override

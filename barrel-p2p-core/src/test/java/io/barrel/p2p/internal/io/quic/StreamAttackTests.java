@@ -30,48 +30,48 @@ class StreamAttackTests {
 
     private static final int BATCH = 16;
 
-    private static LoadAttackFixture siege;
+    private static LoadAttackFixture fixture;
 
     @BeforeAll
     static void begin(@TempDir Path base) {
-        siege = new LoadAttackFixture(base);
+        fixture = new LoadAttackFixture(base);
     }
 
     @AfterAll
     static void end() {
-        siege.assertMemory();
-        siege.close();
+        fixture.assertMemory();
+        fixture.close();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {QuicConnection.CONTROL_TAG, QuicConnection.DATA_TAG, "someone-elses"})
     void streamBeforeSessionEndsTheConnection(String tag) {
-        RawConnection connection = siege.dial();
+        RawConnection connection = fixture.dial();
         connection.open(QuicStreamType.BIDIRECTIONAL, tag);
 
-        siege.awaitRefusals(AuthFailure.MALFORMED_MESSAGE, 1);
+        fixture.awaitRefusals(AuthFailure.MALFORMED_MESSAGE, 1);
         eventually().until(connection::isClosed);
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     @Test
     void streamsOfAStrangerThatDripTheirTagsEndWithTheHandshake() {
-        RawConnection connection = siege.dial();
+        RawConnection connection = fixture.dial();
         for (int i = 0; i < GRANTED; i++) {
             drip(connection, QuicStreamType.BIDIRECTIONAL);
             drip(connection, QuicStreamType.UNIDIRECTIONAL);
         }
 
         eventually().until(connection::isClosed);
-        siege.awaitRefusals(AuthFailure.HANDSHAKE_TIMEOUT, 1);
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        fixture.awaitRefusals(AuthFailure.HANDSHAKE_TIMEOUT, 1);
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     /** Both ends have one stream of each type already: control and authentication. */
     @Test
     void streamsOfAMemberThatDripTheirTagsAreSixtyFourAtMostAndNotForLong() {
-        HostileMember member = siege.member("mallory");
-        double before = siege.count("streams.preamble.dropped");
+        HostileMember member = fixture.member("mallory");
+        double before = fixture.count("streams.preamble.dropped");
         int streams = 2 * (GRANTED - 1);
         for (int i = 0; i < GRANTED - 1; i++) {
             drip(member.connection, QuicStreamType.BIDIRECTIONAL);
@@ -79,16 +79,16 @@ class StreamAttackTests {
         }
 
         int beyond = streams - Limits.MAX_PREAMBLE_STREAMS;
-        eventually().until(() -> siege.count("streams.preamble.dropped") >= before + beyond);
-        eventually().until(() -> siege.count("streams.preamble.dropped") == before + streams);
-        assertThat(siege.isLinked(member.name)).isTrue();
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        eventually().until(() -> fixture.count("streams.preamble.dropped") >= before + beyond);
+        eventually().until(() -> fixture.count("streams.preamble.dropped") == before + streams);
+        assertThat(fixture.isLinked(member.name)).isTrue();
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     @Test
     void memberThatKeepsOpeningStreamsIsCutOff() {
-        HostileMember member = siege.member("mallory-opens");
-        double before = siege.count("streams.preamble.dropped");
+        HostileMember member = fixture.member("mallory-opens");
+        double before = fixture.count("streams.preamble.dropped");
         int opened = 0;
         while (!member.connection.isClosed()) {
             for (int i = 0; i < BATCH; i++) {
@@ -97,32 +97,32 @@ class StreamAttackTests {
             opened += BATCH;
             double expected = before + opened;
             eventually()
-                    .until(() -> siege.count("streams.preamble.dropped") >= expected || member.connection.isClosed());
+                    .until(() -> fixture.count("streams.preamble.dropped") >= expected || member.connection.isClosed());
         }
 
         member.awaitCutOff(CloseReason.PROTOCOL_ERROR);
-        assertThat(siege.count("streams.preamble.dropped") - before).isBetween(257.0, 257.0 + BATCH);
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        assertThat(fixture.count("streams.preamble.dropped") - before).isBetween(257.0, 257.0 + BATCH);
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
     @Test
     void lanesBeyondThoseThatThereAreAreReset() {
-        HostileMember member = siege.member("mallory-lanes");
-        double before = siege.count("streams.preamble.dropped");
-        double heard = heard();
+        HostileMember member = fixture.member("mallory-lanes");
+        double before = fixture.count("streams.preamble.dropped");
+        double ignoredBefore = ignoredMessages();
         int lanes = Link.LANES + Link.STREAM_LANES;
         byte[] frame = HostileMember.frame(PROTOCOL_OF_THE_FUTURE, ByteBuffer.allocate(1));
         for (int lane = 0; lane < 2 * lanes; lane++) {
             member.send(lane, frame);
         }
 
-        eventually().until(() -> siege.count("streams.preamble.dropped") == before + lanes && heard() == heard + lanes);
-        assertThat(siege.isLinked(member.name)).isTrue();
-        siege.assertUnharmed(siege.pinsOfStrangers());
+        eventually().until(() -> fixture.count("streams.preamble.dropped") == before + lanes && ignoredMessages() == ignoredBefore + lanes);
+        assertThat(fixture.isLinked(member.name)).isTrue();
+        fixture.assertUnharmed(fixture.pinsOfStrangers());
     }
 
-    private static double heard() {
-        return siege.count("messages", "type", "unknown", "outcome", "ignored");
+    private static double ignoredMessages() {
+        return fixture.count("messages", "type", "unknown", "outcome", "ignored");
     }
 
     /** Opens a stream and sends the first bytes of a tag. */

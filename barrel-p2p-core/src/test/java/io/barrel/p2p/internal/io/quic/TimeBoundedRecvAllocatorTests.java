@@ -15,7 +15,7 @@ class TimeBoundedRecvAllocatorTests {
             (RecvByteBufAllocator.ExtendedHandle) new TimeBoundedRecvAllocator(1_200, now::get).newHandle();
 
     /** Reads packets that take so long each until the read loop ends; returns how many. */
-    private int turn(long nanosEach) {
+    private int readLoop(long nanosEach) {
         reads.reset(socket.config());
         int packets = 0;
         do {
@@ -29,12 +29,12 @@ class TimeBoundedRecvAllocatorTests {
 
     @Test
     void costlyPacketsEndAReadLoopEarly() {
-        assertThat(turn(TimeBoundedRecvAllocator.MAX_READ_NANOS / 4)).isEqualTo(4);
-        assertThat(turn(TimeBoundedRecvAllocator.MAX_READ_NANOS * 2)).isEqualTo(1);
+        assertThat(readLoop(TimeBoundedRecvAllocator.MAX_READ_NANOS / 4)).isEqualTo(4);
+        assertThat(readLoop(TimeBoundedRecvAllocator.MAX_READ_NANOS * 2)).isEqualTo(1);
     }
 
     @Test
     void readLoopHasABoundedNumberOfPackets() {
-        assertThat(turn(0)).isEqualTo(64);
+        assertThat(readLoop(0)).isEqualTo(64);
     }
 }

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** A transport with a scripted authenticator and a listener that remembers everything. */
 final class TransportTestNode implements TransportListener, AutoCloseable {
 
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private static final TestCertificate CERTIFICATES = TestCertificate.fresh();
 
@@ -159,7 +159,7 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
                 result.completeExceptionally(e);
             }
         });
-        return result.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+        return result.orTimeout(AWAIT_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     void run(Runnable task) {
@@ -170,7 +170,7 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
     }
 
     DialRequest dial(PeerAddress to) {
-        return dial(to, false, PATIENCE.toMillis());
+        return dial(to, false, AWAIT_TIMEOUT.toMillis());
     }
 
     DialRequest dial(PeerAddress to, boolean racing, long timeoutMillis) {
@@ -188,7 +188,7 @@ final class TransportTestNode implements TransportListener, AutoCloseable {
         int ours = links.size();
         int theirs = peer.links.size();
         dial(via);
-        await().atMost(PATIENCE).until(() -> links.size() > ours && peer.links.size() > theirs);
+        await().atMost(AWAIT_TIMEOUT).until(() -> links.size() > ours && peer.links.size() > theirs);
         return links.get(ours);
     }
 

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import static io.barrel.p2p.internal.io.storage.TestEntries.PART;
+import static io.barrel.p2p.internal.io.storage.TestEntries.STATE_NAME;
 import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static io.barrel.p2p.internal.io.storage.TestEntries.remove;
@@ -39,7 +39,7 @@ class ArchiveTests {
     }
 
     /** Returns how many entries the store counts afterwards. */
-    private long write(NodeOutput.Keep... changes) {
+    private long write(NodeOutput.Persist... changes) {
         SqliteStore store = store();
         store.load();
         assertThat(store.write(List.of(changes))).isTrue();
@@ -52,7 +52,7 @@ class ArchiveTests {
         StoredEntries content = store.load();
         store.close();
         assertThat(content.damaged()).isNull();
-        return content.entries().getOrDefault(PART, List.of());
+        return content.entries().getOrDefault(STATE_NAME, List.of());
     }
 
     private void run(String... statements) throws SQLException {
@@ -65,8 +65,8 @@ class ArchiveTests {
 
     @Test
     void archivedEntryKeepsItsMarkAndIsNotInTheTableOfEarlierVersions() throws SQLException {
-        write(keep("a", 1, "one"), keep("b", 1, "one"), keep(PART, tombstone("c", 1)));
-        assertThat(write(keep(PART, tombstone("b", 2).archived()))).isEqualTo(3);
+        write(keep("a", 1, "one"), keep("b", 1, "one"), keep(STATE_NAME, tombstone("c", 1)));
+        assertThat(write(keep(STATE_NAME, tombstone("b", 2).archived()))).isEqualTo(3);
         assertThat(read()).containsExactly(entry("a", 1, "one"), tombstone("b", 2), tombstone("c", 1));
         assertThat(read()).extracting(ReplicaEntry::isArchived).containsExactly(false, true, false);
 
@@ -77,8 +77,8 @@ class ArchiveTests {
     @Test
     void writeOrDeleteOfAKeyRemovesItsArchivedRow() {
         write(
-                keep(PART, tombstone("a", 5).archived()),
-                keep(PART, tombstone("b", 5).archived()));
+                keep(STATE_NAME, tombstone("a", 5).archived()),
+                keep(STATE_NAME, tombstone("b", 5).archived()));
         assertThat(write(keep("a", 1, "one"), remove("b"))).isEqualTo(1);
         assertThat(read()).containsExactly(entry("a", 1, "one"));
     }
@@ -89,8 +89,8 @@ class ArchiveTests {
         write(keep("newer", 9, "nine"), keep("older", 1, "one"));
         run("CREATE TABLE former AS SELECT * FROM entries");
         write(
-                keep(PART, tombstone("newer", 5).archived()),
-                keep(PART, tombstone("older", 5).archived()));
+                keep(STATE_NAME, tombstone("newer", 5).archived()),
+                keep(STATE_NAME, tombstone("older", 5).archived()));
         run("INSERT INTO entries SELECT * FROM former", "DROP TABLE former");
 
         assertThat(read()).containsExactly(entry("newer", 9, "nine"), tombstone("older", 5));
@@ -106,7 +106,7 @@ class ArchiveTests {
         SqliteStore store = store();
         List<Path> files = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
-            files.add(store.setAside(PART, List.of(entry("a", i, "value"))));
+            files.add(store.setAside(STATE_NAME, List.of(entry("a", i, "value"))));
         }
         assertThat(files).doesNotHaveDuplicates().allMatch(Files::exists);
         assertThat(files.get(0)).hasFileName("set-aside-20260102T030405Z.db");
@@ -124,7 +124,7 @@ class ArchiveTests {
         write(keep("a", 1, "one"));
         OpenedStore parts = OpenedStore.open(store(), new StoreStatus());
         parts.store().close();
-        assertThat(parts.takeContent().entries().get(PART)).hasSize(1);
+        assertThat(parts.takeContent().entries().get(STATE_NAME)).hasSize(1);
         assertThatIllegalStateException().isThrownBy(parts::takeContent);
     }
 }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import static io.barrel.p2p.internal.io.storage.TestEntries.PART;
+import static io.barrel.p2p.internal.io.storage.TestEntries.STATE_NAME;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -85,24 +85,24 @@ class FullDiskTests {
         store.close();
 
         SqliteStore again = new SqliteStore(disk.resolve("store"), Clock.systemUTC(), "1.2");
-        assertThat(again.load().entries().get(PART)).hasSize((int) acknowledged + 1);
+        assertThat(again.load().entries().get(STATE_NAME)).hasSize((int) acknowledged + 1);
         again.close();
     }
 
     @Test
-    void fileOfAnEarlierVersionIsUsedAsItIsWithoutRoomForItsRebuild() throws IOException, SQLException {
+    void fileOfAnEarlierVersionIsUsedAsItIsWithoutSpaceForItsRebuild() throws IOException, SQLException {
         Path directory = Files.createDirectory(disk.resolve("store"));
         LegacyStore.write(directory, 200, 1_000);
         Path ballast = Files.write(disk.resolve("ballast"), new byte[1 << 20]);
         SqliteStore store = new SqliteStore(directory, Clock.systemUTC(), "1.2");
-        assertThat(store.load().entries().get(PART)).hasSize(200);
+        assertThat(store.load().entries().get(STATE_NAME)).hasSize(200);
         assertThat(store.write(List.of(keep("more", 1, "small")))).isTrue();
         store.close();
         assertThat(directory.toFile().list()).containsExactly(SqliteStore.FILE);
         assertThat(store.bytes()).isGreaterThan(800_000);
 
         Files.delete(ballast);
-        assertThat(store.load().entries().get(PART)).hasSize(201);
+        assertThat(store.load().entries().get(STATE_NAME)).hasSize(201);
         store.close();
         assertThat(store.bytes()).isLessThan(400_000);
     }
@@ -114,7 +114,7 @@ class FullDiskTests {
                 .mapToObj(i -> TestEntries.entry("key " + i, 1, LARGE))
                 .toList();
         assertThatExceptionOfType(StoreException.class)
-                .isThrownBy(() -> store.setAside(PART, entries))
+                .isThrownBy(() -> store.setAside(STATE_NAME, entries))
                 .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.DISK_FULL));
         assertThat(disk.resolve("store")).isEmptyDirectory();
     }
@@ -125,7 +125,7 @@ class FullDiskTests {
         store.write(List.of(keep("first", 1, "small")));
         store.close();
         fill();
-        assertThat(store.load().entries().get(PART)).hasSize(1);
+        assertThat(store.load().entries().get(STATE_NAME)).hasSize(1);
         store.close();
         assertThatExceptionOfType(NodeStartException.class)
                 .isThrownBy(() -> {

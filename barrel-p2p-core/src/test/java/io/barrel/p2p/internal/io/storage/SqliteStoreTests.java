@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import static io.barrel.p2p.internal.io.storage.TestEntries.PART;
+import static io.barrel.p2p.internal.io.storage.TestEntries.STATE_NAME;
 import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static io.barrel.p2p.internal.io.storage.TestEntries.remove;
@@ -56,7 +56,7 @@ class SqliteStoreTests {
         return store(List.of());
     }
 
-    private void write(NodeOutput.Keep... changes) {
+    private void write(NodeOutput.Persist... changes) {
         SqliteStore store = store();
         assertThat(store.write(List.of(changes))).isTrue();
         store.close();
@@ -85,11 +85,11 @@ class SqliteStoreTests {
                 keep("a", 1, "one"),
                 keep("b", 1, "one"),
                 keep("other part", entry("a", 5, "five")),
-                keep(PART, tombstone));
+                keep(STATE_NAME, tombstone));
         write(keep("a", 2, "two"), remove("b"), remove("never there"));
         StoredEntries content = read();
         assertThat(content.damaged()).isNull();
-        assertThat(content.entries().get(PART)).containsExactlyInAnyOrder(entry("a", 2, "two"), tombstone);
+        assertThat(content.entries().get(STATE_NAME)).containsExactlyInAnyOrder(entry("a", 2, "two"), tombstone);
         assertThat(content.entries().get("other part")).containsExactly(entry("a", 5, "five"));
         assertThat(files()).containsExactly(SqliteStore.FILE);
         if (Files.getFileStore(base).supportsFileAttributeView("posix")) {
@@ -103,7 +103,7 @@ class SqliteStoreTests {
     @Test
     void entryWithoutAKeyIsOneLikeOthers() {
         write(keep("", 1, ""));
-        assertThat(read().entries().get(PART)).containsExactly(entry("", 1, ""));
+        assertThat(read().entries().get(STATE_NAME)).containsExactly(entry("", 1, ""));
     }
 
     @Test
@@ -143,11 +143,11 @@ class SqliteStoreTests {
     void earlierFormatIsMigratedAfterACopyWasSetAside() throws IOException {
         write(keep("a", 1, "one"));
         SqliteStore later = store(List.of(List.of("CREATE TABLE news (id INTEGER)", "INSERT INTO news VALUES (1)")));
-        assertThat(later.load().entries().get(PART)).containsExactly(entry("a", 1, "one"));
+        assertThat(later.load().entries().get(STATE_NAME)).containsExactly(entry("a", 1, "one"));
         later.close();
         assertThat(files()).containsExactly(SqliteStore.FILE, "format-1-20260102T030405Z.db");
         Files.move(directory().resolve("format-1-20260102T030405Z.db"), file(), StandardCopyOption.REPLACE_EXISTING);
-        assertThat(read().entries().get(PART)).containsExactly(entry("a", 1, "one"));
+        assertThat(read().entries().get(STATE_NAME)).containsExactly(entry("a", 1, "one"));
     }
 
     @Test
@@ -157,7 +157,7 @@ class SqliteStoreTests {
         assertThatExceptionOfType(NodeStartException.class)
                 .isThrownBy(later::load)
                 .withMessageContaining("format 2");
-        assertThat(read().entries().get(PART)).containsExactly(entry("a", 1, "one"));
+        assertThat(read().entries().get(STATE_NAME)).containsExactly(entry("a", 1, "one"));
     }
 
     @Test
@@ -167,7 +167,7 @@ class SqliteStoreTests {
             database.executeSql("UPDATE entries SET value=x'00' WHERE key=x'61'");
         }
         StoredEntries content = read();
-        assertThat(content.entries().get(PART)).containsExactly(entry("b", 1, "one"));
+        assertThat(content.entries().get(STATE_NAME)).containsExactly(entry("b", 1, "one"));
         assertThat(content.damaged()).isEqualTo(directory().resolve("damaged-20260102T030405Z.db"));
         assertThat(files()).containsExactly(SqliteStore.FILE, "damaged-20260102T030405Z.db");
     }
@@ -182,7 +182,7 @@ class SqliteStoreTests {
         assertThat(read().damaged()).isNotNull();
         StoredEntries next = read();
         assertThat(next.damaged()).isNull();
-        assertThat(next.entries().get(PART)).containsExactly(entry("b", 1, "one"));
+        assertThat(next.entries().get(STATE_NAME)).containsExactly(entry("b", 1, "one"));
     }
 
     @Test
@@ -193,7 +193,7 @@ class SqliteStoreTests {
         assertThat(store.load().damaged()).exists();
         assertThat(store.write(List.of(keep("b", 1, "one")))).isTrue();
         store.close();
-        assertThat(read().entries().get(PART)).containsExactly(entry("b", 1, "one"));
+        assertThat(read().entries().get(STATE_NAME)).containsExactly(entry("b", 1, "one"));
     }
 
     @Test
@@ -235,7 +235,7 @@ class SqliteStoreTests {
                 .isTrue();
         assertThat(store.entries()).isEqualTo(2);
         store.close();
-        assertThat(read().entries().get(PART)).hasSize(2);
+        assertThat(read().entries().get(STATE_NAME)).hasSize(2);
     }
 
     /** Somebody may delete it to free space on a full disk. */
@@ -262,15 +262,15 @@ class SqliteStoreTests {
                 .isTrue();
         assertThat(store.entries()).isEqualTo(2);
         store.close();
-        assertThat(read().entries().get(PART)).containsExactlyInAnyOrder(entry("a", 1, "one"), entry("b", 1, "one"));
+        assertThat(read().entries().get(STATE_NAME)).containsExactlyInAnyOrder(entry("a", 1, "one"), entry("b", 1, "one"));
     }
 
     @Test
     void damageAtAnyPlaceIsNoticedOrHarmless() throws IOException {
-        List<NodeOutput.Keep> all = IntStream.range(0, 200)
+        List<NodeOutput.Persist> all = IntStream.range(0, 200)
                 .mapToObj(i -> keep("key " + i, i, "value ".repeat(i * 3)))
                 .toList();
-        write(all.toArray(new NodeOutput.Keep[0]));
+        write(all.toArray(new NodeOutput.Persist[0]));
         byte[] whole = Files.readAllBytes(file());
         Set<ReplicaEntry> written = new HashSet<>();
         all.forEach(change -> written.add(Objects.requireNonNull(change.entry())));
@@ -282,7 +282,7 @@ class SqliteStoreTests {
             Files.write(file(), whole);
             damage(file(), new SplittableRandom(seed));
             StoredEntries content = read();
-            List<ReplicaEntry> found = content.entries().getOrDefault(PART, List.of());
+            List<ReplicaEntry> found = content.entries().getOrDefault(STATE_NAME, List.of());
             assertThat(written).as("seed %s", seed).containsAll(found);
             if (content.damaged() == null) {
                 assertThat(found).as("seed %s", seed).hasSameSizeAs(written);
@@ -315,7 +315,7 @@ class SqliteStoreTests {
             Files.write(file(), database);
             Files.write(log, written);
             damage(log, new SplittableRandom(seed));
-            List<ReplicaEntry> found = read().entries().getOrDefault(PART, List.of());
+            List<ReplicaEntry> found = read().entries().getOrDefault(STATE_NAME, List.of());
             int transactions = Math.max(0, found.size() - 1);
             Set<ReplicaEntry> state = new HashSet<>();
             for (int i = 1; i <= transactions; i++) {

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.storage;
 
-import static io.barrel.p2p.internal.io.storage.TestEntries.PART;
+import static io.barrel.p2p.internal.io.storage.TestEntries.STATE_NAME;
 import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,9 +39,9 @@ class StoreLayoutTests {
     private long bytesEach(int count, Function<String, ReplicaEntry> entries) throws IOException {
         SplittableRandom random = new SplittableRandom(1);
         SqliteStore store = store();
-        List<NodeOutput.Keep> changes = new ArrayList<>();
+        List<NodeOutput.Persist> changes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            changes.add(keep(PART, entries.apply("carts/" + new UUID(random.nextLong(), random.nextLong()))));
+            changes.add(keep(STATE_NAME, entries.apply("carts/" + new UUID(random.nextLong(), random.nextLong()))));
         }
         store.write(changes);
         store.close();
@@ -72,18 +72,18 @@ class StoreLayoutTests {
         SqliteStore store = store();
         store.write(List.of(
                 keep("", 1, "a note"),
-                keep(PART, TestEntries.tombstone("gone", 1).archived())));
+                keep(STATE_NAME, TestEntries.tombstone("gone", 1).archived())));
         store.close();
         long before = store.bytes();
 
-        List<ReplicaEntry> loaded = store.load().entries().get(PART);
+        List<ReplicaEntry> loaded = store.load().entries().get(STATE_NAME);
         assertThat(loaded).hasSize(102).contains(entry("key 99", 1, "x".repeat(1_000)));
         assertThat(store.write(List.of(keep("more", 1, "small")))).isTrue();
         assertThat(store.entries()).isEqualTo(102);
         store.close();
         assertThat(store.bytes()).isLessThan(before / 3);
         assertThat(directory.toFile().list()).containsExactly(SqliteStore.FILE);
-        assertThat(store.load().entries().get(PART))
+        assertThat(store.load().entries().get(STATE_NAME))
                 .hasSize(103)
                 .containsAll(loaded)
                 .filteredOn(ReplicaEntry::isArchived)
@@ -98,7 +98,7 @@ class StoreLayoutTests {
         store.close();
         try (Connection connection = LegacyStore.connect(directory);
                 Statement statement = connection.createStatement()) {
-            assertThat(statement.executeUpdate("DELETE FROM entries WHERE part='" + PART + "' AND key=x'63'"))
+            assertThat(statement.executeUpdate("DELETE FROM entries WHERE part='" + STATE_NAME + "' AND key=x'63'"))
                     .isEqualTo(1);
             assertThat(column(statement, "PRAGMA user_version")).containsExactly("1");
             assertThat(column(statement, "SELECT value FROM entries ORDER BY part ASC, key ASC"))

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 /** Changes of entries for tests. */
 public final class TestEntries {
 
-    public static final String PART = "barrel_p2p:reminders";
+    public static final String STATE_NAME = "barrel_p2p:reminders";
 
     private TestEntries() {}
 
@@ -19,19 +19,19 @@ public final class TestEntries {
     }
 
     static ReplicaEntry tombstone(String key, long version) {
-        ReplicaEntry former = entry(key, version, "");
-        return new ReplicaEntry(former.key(), former.version(), null);
+        ReplicaEntry previous = entry(key, version, "");
+        return new ReplicaEntry(previous.key(), previous.version(), null);
     }
 
-    public static NodeOutput.Keep keep(String key, long version, String value) {
-        return keep(PART, entry(key, version, value));
+    public static NodeOutput.Persist keep(String key, long version, String value) {
+        return keep(STATE_NAME, entry(key, version, value));
     }
 
-    public static NodeOutput.Keep keep(String part, ReplicaEntry entry) {
-        return new NodeOutput.Keep(part, entry.key(), entry);
+    public static NodeOutput.Persist keep(String stateName, ReplicaEntry entry) {
+        return new NodeOutput.Persist(stateName, entry.key(), entry);
     }
 
-    public static NodeOutput.Keep remove(String key) {
-        return new NodeOutput.Keep(PART, ByteString.copyFromUtf8(key), null);
+    public static NodeOutput.Persist remove(String key) {
+        return new NodeOutput.Persist(STATE_NAME, ByteString.copyFromUtf8(key), null);
     }
 }

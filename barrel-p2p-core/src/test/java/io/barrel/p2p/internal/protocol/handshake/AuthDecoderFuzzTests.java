@@ -26,28 +26,28 @@ class AuthDecoderFuzzTests {
 
     private static List<String> read(byte[] stream, int[] lengths) {
         AuthDecoder decoder = new AuthDecoder();
-        List<String> said = new ArrayList<>();
+        List<String> decoded = new ArrayList<>();
         int begin = 0;
         try {
             for (int length : lengths) {
                 int end = Math.min(stream.length, begin + length);
-                read(decoder, ByteBuffer.wrap(stream, begin, end - begin), said);
+                read(decoder, ByteBuffer.wrap(stream, begin, end - begin), decoded);
                 begin = end;
             }
-            read(decoder, ByteBuffer.wrap(stream, begin, stream.length - begin), said);
-            said.add("inside " + decoder.insideMessage());
+            read(decoder, ByteBuffer.wrap(stream, begin, stream.length - begin), decoded);
+            decoded.add("inside " + decoder.insideMessage());
         } catch (MalformedInputException e) {
-            said.add("malformed " + e.getMessage());
+            decoded.add("malformed " + e.getMessage());
         }
-        return said;
+        return decoded;
     }
 
-    private static void read(AuthDecoder decoder, ByteBuffer bytes, List<String> said) {
+    private static void read(AuthDecoder decoder, ByteBuffer bytes, List<String> decoded) {
         for (AuthMessage message = decoder.next(bytes); message != null; message = decoder.next(bytes)) {
             byte[] body = AuthCodec.body(message);
             assertThat(body.length).isLessThanOrEqualTo(AuthCodec.maxLength(body[0]));
             assertThat(AuthCodec.body(AuthCodec.decode(body))).isEqualTo(body);
-            said.add(HexFormat.of().formatHex(body));
+            decoded.add(HexFormat.of().formatHex(body));
         }
         assertThat(bytes.hasRemaining()).isFalse();
     }

@@ -171,7 +171,7 @@ class HandshakeAttackTests {
         int refused = 0;
         for (int position = 0; position < valid.size(); position++) {
             for (AuthMessage wrong : anyMessages()) {
-                if (wrong.getClass() == valid.get(position).getClass() || legalElsewise(wrong, position)) {
+                if (wrong.getClass() == valid.get(position).getClass() || isOtherwiseLegal(wrong, position)) {
                     continue;
                 }
                 HandshakePair pair = new HandshakePair(
@@ -193,7 +193,7 @@ class HandshakeAttackTests {
     @Test
     void bytesAfterSessionAreMalformed() {
         HandshakePair pair = HandshakePair.of(victim, server);
-        pair.server.answersAtOnce = false;
+        pair.server.respondsImmediately = false;
         pair.run();
 
         pair.server.receive(new AuthMessage.Ok());
@@ -208,9 +208,9 @@ class HandshakeAttackTests {
                 HandshakeEnd.client(victim, null, server.certificate).start();
         client.handle(new HandshakeInput.ControlStreamOpened());
         HandshakePair waitingForThePin = HandshakePair.of(victim, server);
-        waitingForThePin.server.answersAtOnce = false;
+        waitingForThePin.server.respondsImmediately = false;
         waitingForThePin.run();
-        waitingForThePin.server.answerAdmission();
+        waitingForThePin.server.respondToAdmission();
         waitingForThePin.server.handle(new HandshakeInput.ControlStreamOpened());
 
         assertThat(client.failed().reason()).isEqualTo(AuthFailure.MALFORMED_MESSAGE);
@@ -239,11 +239,11 @@ class HandshakeAttackTests {
             expire(pair.server, states);
         }
         HandshakePair pinning = stoppedAfter(length);
-        pinning.server.answerAdmission();
+        pinning.server.respondToAdmission();
         expire(pinning.server, states);
         HandshakePair waiting = stoppedAfter(length);
-        waiting.server.answerAdmission();
-        waiting.server.answerPin();
+        waiting.server.respondToAdmission();
+        waiting.server.respondToPin();
         expire(waiting.server, states);
 
         assertThat(states)
@@ -254,7 +254,7 @@ class HandshakeAttackTests {
     @Test
     void peerOnWhichNoDecisionCameInTimeIsRejected() {
         HandshakePair pair = HandshakePair.of(victim, server);
-        pair.server.answersAtOnce = false;
+        pair.server.respondsImmediately = false;
         pair.run();
 
         pair.server.handle(new HandshakeInput.TimedOut());
@@ -277,7 +277,7 @@ class HandshakeAttackTests {
     private static void expire(HandshakeEnd end, Set<String> states) {
         end.handle(new HandshakeInput.TimedOut());
         assertThat(end.failed().reason()).isEqualTo(AuthFailure.HANDSHAKE_TIMEOUT);
-        assertThat(end.failWord()).isEqualTo("handshake_timeout");
+        assertThat(end.failReason()).isEqualTo("handshake_timeout");
         String detail = end.failed().detail();
         states.add(detail.substring(detail.lastIndexOf(' ') + 1));
     }
@@ -286,7 +286,7 @@ class HandshakeAttackTests {
     private HandshakePair stoppedAfter(int bytes) {
         HandshakeTestNode here = fresh("server@s");
         HandshakePair pair = HandshakePair.of(fresh("victim@v"), here);
-        pair.server.answersAtOnce = false;
+        pair.server.respondsImmediately = false;
         pair.start();
         for (int i = 0; i < bytes; i++) {
             while (!pair.client.hasMore()) {
@@ -318,7 +318,7 @@ class HandshakeAttackTests {
     }
 
     /** SUCCESSION may stand before CHALLENGE, and OK there has a word of its own. */
-    private static boolean legalElsewise(AuthMessage wrong, int position) {
+    private static boolean isOtherwiseLegal(AuthMessage wrong, int position) {
         return position == 1 && (wrong instanceof AuthMessage.Succession || wrong instanceof AuthMessage.Ok);
     }
 

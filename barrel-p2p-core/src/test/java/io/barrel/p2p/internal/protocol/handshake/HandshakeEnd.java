@@ -20,7 +20,7 @@ final class HandshakeEnd {
     private int taken;
 
     /** Whether Admit and StorePin are answered at once, from within the consumer. */
-    boolean answersAtOnce = true;
+    boolean respondsImmediately = true;
 
     @Nullable
     AuthFailure admissionRefusal;
@@ -60,9 +60,9 @@ final class HandshakeEnd {
     }
 
     /** Up to that many bytes this end wrote and nobody took. */
-    byte[] take(int most) {
+    byte[] take(int maxBytes) {
         byte[] all = written.toByteArray();
-        int end = (int) Math.min(all.length, (long) taken + most);
+        int end = (int) Math.min(all.length, (long) taken + maxBytes);
         byte[] piece = Arrays.copyOfRange(all, taken, end);
         taken = end;
         return piece;
@@ -131,7 +131,7 @@ final class HandshakeEnd {
     }
 
     /** The word of the FAIL it sent last. */
-    String failWord() {
+    String failReason() {
         List<AuthMessage> messages = messages();
         return ((AuthMessage.Fail) messages.get(messages.size() - 1)).reason();
     }
@@ -145,18 +145,18 @@ final class HandshakeEnd {
             byte[] bytes = new byte[send.bytes().remaining()];
             send.bytes().get(bytes);
             written.writeBytes(bytes);
-        } else if (answersAtOnce && output instanceof HandshakeOutput.Admit) {
-            answerAdmission();
-        } else if (answersAtOnce && output instanceof HandshakeOutput.StorePin) {
-            answerPin();
+        } else if (respondsImmediately && output instanceof HandshakeOutput.Admit) {
+            respondToAdmission();
+        } else if (respondsImmediately && output instanceof HandshakeOutput.StorePin) {
+            respondToPin();
         }
     }
 
-    void answerAdmission() {
+    void respondToAdmission() {
         handle(new HandshakeInput.Admission(admissionRefusal));
     }
 
-    void answerPin() {
+    void respondToPin() {
         if (pinRefusal == null) {
             HandshakeOutput.StorePin pin =
                     outputs(HandshakeOutput.StorePin.class).get(0);

@@ -55,23 +55,23 @@ class HandshakeFailureTests {
     }
 
     @Test
-    void nodeThatDialsItselfSaysSelf() {
+    void nodeThatDialsItselfFailsWithSelf() {
         HandshakePair pair = HandshakePair.of(alice, alice, null).run();
 
         assertThat(pair.client.failed().reason()).isEqualTo(AuthFailure.SELF);
         assertThat(pair.server.failed().reason()).isEqualTo(AuthFailure.SELF);
-        assertThat(pair.server.failWord()).isEqualTo("self");
+        assertThat(pair.server.failReason()).isEqualTo("self");
     }
 
     @Test
     void ownNameWithAnotherKeyAndOwnKeyWithAnotherNameAreSelf() {
-        HandshakeTestNode namesake = new HandshakeTestNode("alice@a");
-        namesake.identity = bob.identity;
-        namesake.certificate = bob.certificate;
+        HandshakeTestNode sameName = new HandshakeTestNode("alice@a");
+        sameName.identity = bob.identity;
+        sameName.certificate = bob.certificate;
         HandshakeTestNode twin = new HandshakeTestNode("twin@t");
         twin.identity = alice.identity;
 
-        assertThat(HandshakePair.of(alice, namesake).run().client.failed().reason())
+        assertThat(HandshakePair.of(alice, sameName).run().client.failed().reason())
                 .isEqualTo(AuthFailure.SELF);
         assertThat(HandshakePair.of(alice, twin).run().client.failed().reason()).isEqualTo(AuthFailure.SELF);
     }
@@ -85,7 +85,7 @@ class HandshakeFailureTests {
         pair.client.receive(pair.server.take(Integer.MAX_VALUE));
 
         assertThat(pair.client.failed().reason()).isEqualTo(AuthFailure.TIMESTAMP_SKEW);
-        assertThat(pair.client.failWord()).isEqualTo("timestamp_skew");
+        assertThat(pair.client.failReason()).isEqualTo("timestamp_skew");
         assertThat(pair.client.failed().detail())
                 .startsWith("the clock of bob@b is ")
                 .contains(offset > 0 ? " ahead of this node's" : " behind this node's")
@@ -139,7 +139,7 @@ class HandshakeFailureTests {
 
         for (HandshakeEnd end : List.of(withoutPeers, withoutOurs)) {
             assertThat(end.failed().reason()).isEqualTo(AuthFailure.CHANNEL_BINDING_FAILED);
-            assertThat(end.failWord()).isEqualTo("channel_binding_failed");
+            assertThat(end.failReason()).isEqualTo("channel_binding_failed");
         }
         assertThat(withoutPeers.failed().detail()).contains("the peer");
         assertThat(withoutOurs.failed().detail()).contains("this node");
@@ -194,7 +194,7 @@ class HandshakeFailureTests {
         assertThat(pair.client.failed().reason()).isEqualTo(AuthFailure.UNEXPECTED_AUTH_OK);
         assertThat(pair.client.failed().byPeer()).isFalse();
         assertThat(pair.server.failed().reason()).isEqualTo(AuthFailure.AUTH_MODE_MISMATCH);
-        assertThat(pair.client.failWord()).isEqualTo("unexpected_auth_ok");
+        assertThat(pair.client.failReason()).isEqualTo("unexpected_auth_ok");
     }
 
     @Test
@@ -219,7 +219,7 @@ class HandshakeFailureTests {
     }
 
     @Test
-    void refusalsOfTheNodeReachThePeerWithTheirWord() {
+    void refusalsOfTheNodeReachThePeerWithTheirReason() {
         HandshakePair admission = HandshakePair.of(alice, bob);
         admission.server.admissionRefusal = AuthFailure.STALE_INCARNATION;
         HandshakePair pin = HandshakePair.of(alice, bob);
@@ -237,11 +237,11 @@ class HandshakeFailureTests {
     @Test
     void pinOfAnotherKeyThatAppearsMeanwhileIsAKeyMismatch() {
         HandshakePair pair = HandshakePair.of(alice, bob);
-        pair.server.answersAtOnce = false;
+        pair.server.respondsImmediately = false;
         pair.run();
         bob.trust.pin(alice.id, new HandshakeTestNode("x@x").identity.publicKey(), Pin.Source.TOFU);
 
-        pair.server.answerAdmission();
+        pair.server.respondToAdmission();
 
         assertThat(pair.server.failed().reason()).isEqualTo(AuthFailure.KEY_MISMATCH);
         assertThat(pair.server.outputs(HandshakeOutput.StorePin.class)).isEmpty();
@@ -250,9 +250,9 @@ class HandshakeFailureTests {
     @Test
     void pinThatWasReplacedWhileItWasWrittenIsAKeyMismatch() {
         HandshakePair pair = HandshakePair.of(alice, bob);
-        pair.server.answersAtOnce = false;
+        pair.server.respondsImmediately = false;
         pair.run();
-        pair.server.answerAdmission();
+        pair.server.respondToAdmission();
         bob.trust.pin(alice.id, new HandshakeTestNode("x@x").identity.publicKey(), Pin.Source.OPERATOR);
 
         pair.server.handle(new HandshakeInput.PinStored(null));
@@ -263,7 +263,7 @@ class HandshakeFailureTests {
 
     @ParameterizedTest
     @EnumSource(AuthFailure.class)
-    void everyWordOfThePeerIsReportedAsThePeers(AuthFailure reason) {
+    void everyReasonFromThePeerIsAttributedToThePeer(AuthFailure reason) {
         HandshakeEnd end = HandshakeEnd.client(alice, bob.id, bob.certificate).start();
         end.receive(new AuthMessage.Fail(reason.word()));
 
@@ -273,7 +273,7 @@ class HandshakeFailureTests {
     }
 
     @Test
-    void unknownWordIsAnInternalErrorAndItsDetailIsPrintable() {
+    void unknownReasonIsAnInternalErrorAndItsDetailIsPrintable() {
         HandshakeEnd end = HandshakeEnd.client(alice, bob.id, bob.certificate).start();
         end.receive(new AuthMessage.Fail("\u001b[31mno\n"));
 
@@ -316,7 +316,7 @@ class HandshakeFailureTests {
     }
 
     @Test
-    void handshakeIsStartedExactlyOnceAndAnswersAreAskedFor() {
+    void handshakeIsStartedExactlyOnceAndResponsesMustBeRequested() {
         HandshakeEnd end = HandshakeEnd.client(alice, bob.id, bob.certificate);
 
         assertThatIllegalStateException().isThrownBy(() -> end.handle(new HandshakeInput.TimedOut()));
@@ -338,7 +338,7 @@ class HandshakeFailureTests {
     private static void assertRefused(HandshakeEnd refusing, HandshakeEnd refused, AuthFailure reason) {
         assertThat(refusing.failed().reason()).isEqualTo(reason);
         assertThat(refusing.failed().byPeer()).isFalse();
-        assertThat(refusing.failWord()).isEqualTo(reason.word());
+        assertThat(refusing.failReason()).isEqualTo(reason.word());
         assertThat(refused.failed().reason()).isEqualTo(reason);
         assertThat(refused.failed().byPeer()).isTrue();
     }

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.Test;
 
 class HandshakeReporterTests {
 
-    private static final long PATIENCE = 10_000;
+    private static final long TIMEOUT_MILLIS = 10_000;
 
     private final List<Runnable> timers = new ArrayList<>();
     private final List<HandshakeReport> told = new ArrayList<>();
     private final HandshakeReporter reports = new HandshakeReporter(
             (task, delay) -> {
-                assertThat(delay).isEqualTo(PATIENCE);
+                assertThat(delay).isEqualTo(TIMEOUT_MILLIS);
                 timers.add(task);
             },
-            PATIENCE,
+            TIMEOUT_MILLIS,
             told::add);
 
     @Test
@@ -37,7 +37,7 @@ class HandshakeReporterTests {
     }
 
     @Test
-    void refusalOfAPeerThatDoesNotGetInIsTold() {
+    void refusalOfAPeerThatDoesNotGetInIsReported() {
         HandshakeReport refusal = report("a", 1, AuthFailure.COOKIE_MISMATCH);
         reports.onCookieRefused(refusal, true);
         HandshakeReport fromElsewhere = report("a", 2, null);
@@ -50,7 +50,7 @@ class HandshakeReporterTests {
     }
 
     @Test
-    void guessesAreToldAlthoughTheLastOneIsRight() {
+    void guessesAreReportedAlthoughTheLastOneIsRight() {
         HandshakeReport guess = report("a", 1, AuthFailure.COOKIE_MISMATCH);
         for (int i = 0; i < 10; i++) {
             reports.onCookieRefused(guess, true);

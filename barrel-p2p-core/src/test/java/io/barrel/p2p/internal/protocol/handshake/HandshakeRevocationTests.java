@@ -16,19 +16,19 @@ class HandshakeRevocationTests {
 
     private final HandshakeTestNode alice = new HandshakeTestNode("alice@a");
     private final HandshakeTestNode bob = new HandshakeTestNode("bob@b");
-    private final RevokedSet barred = new RevokedSet();
+    private final RevokedSet revocations = new RevokedSet();
 
     /** What is revoked, and may be while a handshake is in progress. */
     private static final class RevokedSet implements RevocationCheck {
 
         private final Set<NodeId> nodes = new HashSet<>();
         private final Set<PublicKey> keys = new HashSet<>();
-        private int asked;
+        private int checks;
         private int from;
 
         @Override
         public boolean isNodeRevoked(NodeId node) {
-            return ++asked > from && nodes.contains(node);
+            return ++checks > from && nodes.contains(node);
         }
 
         @Override
@@ -39,7 +39,7 @@ class HandshakeRevocationTests {
 
     private HandshakePair run(boolean serverRefuses) {
         HandshakeTestNode refusing = serverRefuses ? bob : alice;
-        refusing.revoked = barred;
+        refusing.revoked = revocations;
         return HandshakePair.of(alice, bob).run();
     }
 
@@ -59,7 +59,7 @@ class HandshakeRevocationTests {
     void aRevokedNameIsRefusedThoughItsKeyIsPinned(boolean byServer) {
         alice.pins(bob);
         bob.pins(alice);
-        barred.nodes.add(byServer ? alice.id : bob.id);
+        revocations.nodes.add(byServer ? alice.id : bob.id);
 
         assertRevoked(run(byServer), byServer);
     }
@@ -67,7 +67,7 @@ class HandshakeRevocationTests {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aRevokedKeyIsRefusedUnderAnyName(boolean byServer) {
-        barred.keys.add((byServer ? alice : bob).identity.publicKey());
+        revocations.keys.add((byServer ? alice : bob).identity.publicKey());
 
         assertRevoked(run(byServer), byServer);
     }
@@ -77,25 +77,25 @@ class HandshakeRevocationTests {
     void aRevokedNameIsRefusedWithoutEd25519(boolean byServer) {
         alice.cookieOnly("*@*");
         bob.cookieOnly("*@*");
-        barred.nodes.add(byServer ? alice.id : bob.id);
+        revocations.nodes.add(byServer ? alice.id : bob.id);
 
         assertRevoked(run(byServer), byServer);
     }
 
     @Test
     void whoIsRevokedWhileItIsBeingAdmittedIsRefused() {
-        barred.nodes.add(alice.id);
-        barred.from = 1;
+        revocations.nodes.add(alice.id);
+        revocations.from = 1;
 
         HandshakePair pair = run(true);
 
-        assertThat(barred.asked).isEqualTo(2);
+        assertThat(revocations.checks).isEqualTo(2);
         assertThat(pair.server.failed().reason()).isEqualTo(AuthFailure.REVOKED);
     }
 
     @Test
     void othersAreLetIn() {
-        barred.nodes.add(NodeId.of("thief@b"));
+        revocations.nodes.add(NodeId.of("thief@b"));
 
         HandshakePair pair = run(true);
 

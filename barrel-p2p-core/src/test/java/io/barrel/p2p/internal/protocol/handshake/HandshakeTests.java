@@ -88,18 +88,18 @@ class HandshakeTests {
     }
 
     @Test
-    void serverSaysNothingOfItselfBeforeItsPinOfTheClientIsDurable() {
+    void serverRevealsNothingBeforeItsPinOfTheClientIsDurable() {
         HandshakePair pair = HandshakePair.of(alice, bob);
-        pair.server.answersAtOnce = false;
+        pair.server.respondsImmediately = false;
         pair.run();
 
         assertThat(pair.server.outputs(HandshakeOutput.Admit.class)).hasSize(1);
-        pair.server.answerAdmission();
+        pair.server.respondToAdmission();
         assertThat(pair.server.outputs(HandshakeOutput.StorePin.class))
                 .containsExactly(
                         new HandshakeOutput.StorePin(PinChange.firstUse(alice.id, alice.identity.publicKey())));
         assertThat(pair.server.messageNames()).doesNotContain("SessionOffer");
-        pair.server.answerPin();
+        pair.server.respondToPin();
         assertThat(pair.server.messageNames()).endsWith("SessionOffer");
         assertThat(pair.server.isEstablished()).isFalse();
         pair.drain(Integer.MAX_VALUE);
@@ -109,12 +109,12 @@ class HandshakeTests {
     @Test
     void clientIsNotEstablishedBeforeItsPinOfTheServerIsDurable() {
         HandshakePair pair = HandshakePair.of(alice, bob);
-        pair.client.answersAtOnce = false;
+        pair.client.respondsImmediately = false;
         pair.run();
 
-        pair.client.answerAdmission();
+        pair.client.respondToAdmission();
         assertThat(pair.client.isEstablished()).isFalse();
-        pair.client.answerPin();
+        pair.client.respondToPin();
         assertThat(pair.client.isEstablished()).isTrue();
     }
 

@@ -309,7 +309,7 @@ class NodeKeysTests {
                         "exists, but its other half " + file + " is missing",
                         "Restore " + missing);
                 assertThat(file).doesNotExist();
-                CrashingFileOperations.immortal().write(file, content);
+                CrashingFileOperations.neverCrashing().write(file, content);
             }
         }
         assertThat(open().identity()).isNotNull();

@@ -47,33 +47,33 @@ class RevocationFileTests {
 
     private int runs;
 
-    private static RevocationRegistry book() {
+    private static RevocationRegistry registry() {
         return new RevocationRegistry(SELF, "test", List.of());
     }
 
-    private static void revoke(RevocationRegistry book, NodeId node) {
+    private static void revoke(RevocationRegistry registry, NodeId node) {
         RevocationReplica replica = new RevocationReplica(
-                book, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(output -> {}));
-        replica.handle(new StateInput.Execute(new Revoke(book.issue(IDENTITY, node, List.of(KEY), "stolen", 1))), 0);
+                registry, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(output -> {}));
+        replica.handle(new StateInput.Execute(new Revoke(registry.issue(IDENTITY, node, List.of(KEY), "stolen", 1))), 0);
     }
 
     private static List<Revocation> read(Path directory) {
-        RevocationRegistry book = book();
-        new RevocationFile(new SecureFiles(), directory).load(book);
-        return book.all();
+        RevocationRegistry registry = registry();
+        new RevocationFile(new SecureFiles(), directory).load(registry);
+        return registry.all();
     }
 
     private Path fresh() {
         Path directory = root.resolve(Integer.toString(runs++));
-        CrashingFileOperations.immortal().openDirectory(directory);
+        CrashingFileOperations.neverCrashing().openDirectory(directory);
         return directory;
     }
 
     private Path written() throws IOException {
         Path directory = fresh();
-        RevocationRegistry book = book();
-        revoke(book, THIEF);
-        new RevocationFile(CrashingFileOperations.immortal(), directory).save(book);
+        RevocationRegistry registry = registry();
+        revoke(registry, THIEF);
+        new RevocationFile(CrashingFileOperations.neverCrashing(), directory).save(registry);
         return directory;
     }
 
@@ -91,15 +91,15 @@ class RevocationFileTests {
     @Test
     void whatIsWrittenIsReadWithWhoIssuedItAndWhatWasLifted() throws IOException {
         Path directory = fresh();
-        RevocationRegistry book = book();
-        revoke(book, THIEF);
-        revoke(book, NodeId.of("other@b"));
-        book.lift(THIEF, KEY);
+        RevocationRegistry registry = registry();
+        revoke(registry, THIEF);
+        revoke(registry, NodeId.of("other@b"));
+        registry.lift(THIEF, KEY);
 
-        new RevocationFile(new SecureFiles(), directory).save(book);
+        new RevocationFile(new SecureFiles(), directory).save(registry);
 
-        assertThat(read(directory)).isEqualTo(book.all());
-        assertThat(book.all()).extracting(Revocation::effect).contains(Revocation.Effect.LIFTED);
+        assertThat(read(directory)).isEqualTo(registry.all());
+        assertThat(registry.all()).extracting(Revocation::effect).contains(Revocation.Effect.LIFTED);
         assertNothingIsOpenToOthers(directory);
     }
 
@@ -111,15 +111,15 @@ class RevocationFileTests {
     @Test
     void nothingIsWrittenTwice() throws IOException {
         Path directory = fresh();
-        RevocationRegistry book = book();
+        RevocationRegistry registry = registry();
         RevocationFile file = new RevocationFile(new SecureFiles(), directory);
-        file.save(book);
+        file.save(registry);
         assertThat(file(directory)).doesNotExist();
-        revoke(book, THIEF);
-        file.save(book);
+        revoke(registry, THIEF);
+        file.save(registry);
         Files.delete(file(directory));
 
-        file.save(book);
+        file.save(registry);
 
         assertThat(file(directory)).doesNotExist();
     }
@@ -162,12 +162,12 @@ class RevocationFileTests {
             boolean died = true;
             for (int step = 0; died; step++) {
                 Path directory = written();
-                RevocationRegistry book = book();
+                RevocationRegistry registry = registry();
                 RevocationFile file =
                         new RevocationFile(CrashingFileOperations.files(step, death, seed * 100L + step), directory);
-                file.load(book);
-                revoke(book, NodeId.of("other@b"));
-                died = catchThrowableOfType(Died.class, () -> file.save(book)) != null;
+                file.load(registry);
+                revoke(registry, NodeId.of("other@b"));
+                died = catchThrowableOfType(Died.class, () -> file.save(registry)) != null;
                 assertNothingIsOpenToOthers(directory);
                 found.add(read(directory).size());
             }

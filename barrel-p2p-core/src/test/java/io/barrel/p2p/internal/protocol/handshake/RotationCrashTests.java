@@ -58,13 +58,13 @@ class RotationCrashTests {
     private Path template = Path.of("");
 
     @BeforeAll
-    static void quiet() {
+    static void muteLogs() {
         ((Logger) LoggerFactory.getLogger("io.barrel.p2p.security.KeyPairFiles")).setLevel(Level.WARN);
         ((Logger) LoggerFactory.getLogger("io.barrel.p2p.security.NodeKeys")).setLevel(Level.WARN);
     }
 
     @AfterAll
-    static void loud() {
+    static void restoreLogs() {
         ((Logger) LoggerFactory.getLogger("io.barrel.p2p.security.KeyPairFiles")).setLevel(null);
         ((Logger) LoggerFactory.getLogger("io.barrel.p2p.security.NodeKeys")).setLevel(null);
     }
@@ -72,7 +72,7 @@ class RotationCrashTests {
     @BeforeEach
     void makeKeysOnce() throws IOException {
         template = empty();
-        NodeKeys keys = open(template, CrashingFileOperations.immortal());
+        NodeKeys keys = open(template, CrashingFileOperations.neverCrashing());
         keys.rotateIdentity();
         keys.rotateCertificate();
     }
@@ -120,7 +120,7 @@ class RotationCrashTests {
 
     private Path empty() {
         Path data = root.resolve(Integer.toString(runs++));
-        CrashingFileOperations.immortal().openDirectory(data);
+        CrashingFileOperations.neverCrashing().openDirectory(data);
         return data;
     }
 
@@ -140,7 +140,7 @@ class RotationCrashTests {
     /** Rotates until death at that step; null if it lived. */
     private @Nullable Fingerprints rotateUntilDeath(Path data, Rotation rotation, int step, Death death, int seed)
             throws IOException {
-        Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.immortal()));
+        Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.neverCrashing()));
         NodeKeys keys = open(data, CrashingFileOperations.files(step, death, seed));
         boolean died = dies(() -> rotation.run(keys));
         assertNothingIsOpenToOthers(data);
@@ -149,14 +149,14 @@ class RotationCrashTests {
 
     /** Whether the new pair is in force. */
     private static boolean recovered(Path data, Rotation rotation, Fingerprints before) throws IOException {
-        NodeKeys keys = open(data, CrashingFileOperations.immortal());
+        NodeKeys keys = open(data, CrashingFileOperations.neverCrashing());
         Fingerprints after = Fingerprints.of(keys);
         assertNothingIsLeftOver(data);
         assertNothingIsOpenToOthers(data);
         assertBackupsAreComplete(data.resolve("keys"), "node.pub");
         assertBackupsAreComplete(data.resolve("quic"), "node.crt");
         assertThat(before.changed(!rotation.ofIdentity(), after)).isFalse();
-        assertThat(Fingerprints.of(open(data, CrashingFileOperations.immortal())))
+        assertThat(Fingerprints.of(open(data, CrashingFileOperations.neverCrashing())))
                 .isEqualTo(after);
         if (before.changed(true, after)) {
             assertThat(keys.identity().succession().pathFrom(NODE, before.identity(), Long.MIN_VALUE))
@@ -260,8 +260,8 @@ class RotationCrashTests {
                 SecureFiles dying = CrashingFileOperations.files(step, death, step);
                 died = dies(() -> open(data, dying));
                 assertNothingIsOpenToOthers(data);
-                Fingerprints after = Fingerprints.of(open(data, CrashingFileOperations.immortal()));
-                assertThat(Fingerprints.of(open(data, CrashingFileOperations.immortal())))
+                Fingerprints after = Fingerprints.of(open(data, CrashingFileOperations.neverCrashing()));
+                assertThat(Fingerprints.of(open(data, CrashingFileOperations.neverCrashing())))
                         .isEqualTo(after);
                 assertNothingIsLeftOver(data);
                 assertNothingIsOpenToOthers(data);
@@ -278,7 +278,7 @@ class RotationCrashTests {
         int committed = 0;
         for (int step = 0; ; step++) {
             Path data = fresh();
-            Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.immortal()));
+            Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.neverCrashing()));
             AtomicInteger failures = new AtomicInteger();
             NodeKeys keys = open(data, FailingFileOperations.failingAt(step, false, failures));
             UncheckedIOException thrown = catchThrowableOfType(UncheckedIOException.class, () -> rotation.run(keys));
@@ -306,7 +306,7 @@ class RotationCrashTests {
     void aDiskThatFailsForGoodNeverMixesPairs(Rotation rotation) throws IOException {
         for (int step = 0; ; step++) {
             Path data = fresh();
-            Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.immortal()));
+            Fingerprints before = Fingerprints.of(open(data, CrashingFileOperations.neverCrashing()));
             AtomicInteger failures = new AtomicInteger();
             NodeKeys keys = open(data, FailingFileOperations.failingAt(step, true, failures));
             UncheckedIOException thrown = catchThrowableOfType(UncheckedIOException.class, () -> rotation.run(keys));

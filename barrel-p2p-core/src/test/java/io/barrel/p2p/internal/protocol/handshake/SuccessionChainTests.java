@@ -80,12 +80,12 @@ class SuccessionChainTests {
 
     @Test
     void thePathBeginsAtTheLastTimeAKeyWasReplaced() {
-        SuccessionChain swing = new SuccessionChain(List.of(link(0, 1, 1), link(1, 0, 2), link(0, 1, 3)));
+        SuccessionChain alternating = new SuccessionChain(List.of(link(0, 1, 1), link(1, 0, 2), link(0, 1, 3)));
 
-        assertThat(swing.pathFrom(NODE, identities.get(0).publicKey(), Long.MIN_VALUE))
-                .hasValueSatisfying(way -> assertThat(way).hasSize(1));
-        assertThat(swing.pathFrom(NODE, identities.get(0).publicKey(), 3)).isEmpty();
-        assertThat(swing.pathFrom(NODE, identities.get(5).publicKey(), 0)).isEmpty();
+        assertThat(alternating.pathFrom(NODE, identities.get(0).publicKey(), Long.MIN_VALUE))
+                .hasValueSatisfying(path -> assertThat(path).hasSize(1));
+        assertThat(alternating.pathFrom(NODE, identities.get(0).publicKey(), 3)).isEmpty();
+        assertThat(alternating.pathFrom(NODE, identities.get(5).publicKey(), 0)).isEmpty();
     }
 
     @Test
@@ -104,15 +104,15 @@ class SuccessionChainTests {
     void aDamagedFileStopsTheStart() throws IOException {
         SuccessionFile file = new SuccessionFile(new SecureFiles(), directory);
         file.write(chain(2));
-        String good = Files.readString(directory.resolve("succession"));
+        String valid = Files.readString(directory.resolve("succession"));
         List<String> bad = List.of(
                 "",
-                "x" + good,
-                good.substring(0, good.length() - 1),
-                good.replace(" 1 ", " one "),
-                good.replace("=", "*"),
-                good.replace("\n", "\n\n"),
-                good.replace(" 1 ", " 0 "));
+                "x" + valid,
+                valid.substring(0, valid.length() - 1),
+                valid.replace(" 1 ", " one "),
+                valid.replace("=", "*"),
+                valid.replace("\n", "\n\n"),
+                valid.replace(" 1 ", " 0 "));
         for (String text : bad) {
             Files.writeString(directory.resolve("succession"), text, StandardCharsets.US_ASCII);
             assertThatExceptionOfType(NodeStartException.class).as(text).isThrownBy(file::read);

@@ -79,7 +79,7 @@ class TrustStoreCrashTests {
 
     private Path fresh() {
         Path directory = root.resolve(Integer.toString(runs++));
-        FileTrustStore store = FileTrustStore.open(directory, 100, EARLIER, CrashingFileOperations.immortal(), 100);
+        FileTrustStore store = FileTrustStore.open(directory, 100, EARLIER, CrashingFileOperations.neverCrashing(), 100);
         store.pin(PINNED, key(1), Pin.Source.TOFU);
         store.pin(HASHED, key(2), Pin.Source.OPERATOR);
         store.pin(NodeId.of("other@host"), key(3), Pin.Source.OPERATOR);
@@ -88,23 +88,23 @@ class TrustStoreCrashTests {
 
     private List<Pin> after(Change change) {
         Path directory = fresh();
-        change.run(open(directory, CrashingFileOperations.immortal()));
-        return open(directory, CrashingFileOperations.immortal()).pins();
+        change.run(open(directory, CrashingFileOperations.neverCrashing()));
+        return open(directory, CrashingFileOperations.neverCrashing()).pins();
     }
 
     private static List<Pin> recovered(Path directory) throws IOException {
-        List<Pin> pins = open(directory, CrashingFileOperations.immortal()).pins();
+        List<Pin> pins = open(directory, CrashingFileOperations.neverCrashing()).pins();
         assertNothingIsLeftOver(directory);
         assertNothingIsOpenToOthers(directory);
         assertThat(DirectoryAssertions.tree(directory)).hasSize(pins.size() + 2); // itself and the index
-        assertThat(open(directory, CrashingFileOperations.immortal()).pins()).isEqualTo(pins);
+        assertThat(open(directory, CrashingFileOperations.neverCrashing()).pins()).isEqualTo(pins);
         return pins;
     }
 
     @ParameterizedTest
     @EnumSource
     void aCrashLeavesThePinsBeforeOrAfter(Change change) throws IOException {
-        List<Pin> before = open(fresh(), CrashingFileOperations.immortal()).pins();
+        List<Pin> before = open(fresh(), CrashingFileOperations.neverCrashing()).pins();
         List<Pin> after = after(change);
         for (Death death : Death.values()) {
             for (int seed = 0; seed < (death == Death.POWER_LOST ? SEEDS : 1); seed++) {
@@ -131,7 +131,7 @@ class TrustStoreCrashTests {
     @ParameterizedTest
     @EnumSource
     void aCrashDuringRecoveryIsRecoveredFrom(Change change) throws IOException {
-        List<Pin> before = open(fresh(), CrashingFileOperations.immortal()).pins();
+        List<Pin> before = open(fresh(), CrashingFileOperations.neverCrashing()).pins();
         List<Pin> after = after(change);
         int deaths = 0;
         boolean died = true;
@@ -154,7 +154,7 @@ class TrustStoreCrashTests {
     @ParameterizedTest
     @EnumSource
     void aStepThatFailsLeavesTheStoreAsItWas(Change change) throws IOException {
-        List<Pin> before = open(fresh(), CrashingFileOperations.immortal()).pins();
+        List<Pin> before = open(fresh(), CrashingFileOperations.neverCrashing()).pins();
         List<Pin> after = after(change);
         int failed = 0;
         int done = 0;
@@ -189,8 +189,8 @@ class TrustStoreCrashTests {
         int deaths = 0;
         for (int step = 0; died; step++) {
             Path directory = fresh();
-            CrashingFileOperations.immortal().write(directory.resolve("billing@host-2.pub"), key(4).bytes());
-            CrashingFileOperations.immortal().write(directory.resolve(STRANGER + ".pub"), key(5).bytes());
+            CrashingFileOperations.neverCrashing().write(directory.resolve("billing@host-2.pub"), key(4).bytes());
+            CrashingFileOperations.neverCrashing().write(directory.resolve(STRANGER + ".pub"), key(5).bytes());
             SecureFiles dying = CrashingFileOperations.files(step, death, step);
             died = catchThrowableOfType(Died.class, () -> open(directory, dying)) != null;
             List<Pin> pins = recovered(directory);

@@ -11,7 +11,7 @@ class ContactSearchTests {
 
     private static final MembershipInput NOBODY = new MembershipInput.NoContact();
     private static final ProtocolOutput SEEK = new MembershipOutput.SeekContact();
-    private static final ProtocolOutput SEEK_STRANGER = new MembershipOutput.SeekStranger();
+    private static final ProtocolOutput SEEK_UNKNOWN_CONTACT = new MembershipOutput.SeekUnknownContact();
 
     private final HyParViewFixture machine = HyParViewFixture.started();
 
@@ -44,15 +44,15 @@ class ContactSearchTests {
         machine.withActive("a", "b", "c", "d", "e");
         long joined = machine.now;
 
-        List<Long> sought = new ArrayList<>();
+        List<Long> searchTimes = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
-            waitFor(SEEK_STRANGER);
-            sought.add(machine.now - joined);
+            waitFor(SEEK_UNKNOWN_CONTACT);
+            searchTimes.add(machine.now - joined);
         }
 
-        assertThat(sought.get(0)).isBetween(750L, 1_250L);
-        assertThat(sought.get(2)).isLessThan(9_000L);
-        assertThat(sought.get(11) - sought.get(10)).isBetween(225_000L, 375_000L);
+        assertThat(searchTimes.get(0)).isBetween(750L, 1_250L);
+        assertThat(searchTimes.get(2)).isLessThan(9_000L);
+        assertThat(searchTimes.get(11) - searchTimes.get(10)).isBetween(225_000L, 375_000L);
     }
 
     private long waitFor(ProtocolOutput output) {

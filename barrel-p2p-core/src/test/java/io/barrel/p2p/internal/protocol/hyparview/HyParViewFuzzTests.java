@@ -34,13 +34,13 @@ class HyParViewFuzzTests {
                 random.nextBoolean() ? Optimize.RTT : Optimize.NONE);
         HyParViewFixture machine = new HyParViewFixture(config);
         IntStream.range(1, 12).forEach(i -> machine.rtts.put(peer("p" + i).node(), i * 10_000_000L));
-        Set<NodeId> heardOf = new HashSet<>();
+        Set<NodeId> mentioned = new HashSet<>();
         while (random.hasMore()) {
             machine.now += random.nextInt(3) == 0 ? random.nextInt(40_000) : 0;
             MembershipInput input = HyParViewPropertyTests.input(random, machine);
-            HyParViewPropertyTests.remember(input, heardOf);
+            HyParViewPropertyTests.remember(input, mentioned);
             machine.handle(input);
-            HyParViewPropertyTests.check(machine, config, heardOf);
+            HyParViewPropertyTests.check(machine, config, mentioned);
         }
     }
 }

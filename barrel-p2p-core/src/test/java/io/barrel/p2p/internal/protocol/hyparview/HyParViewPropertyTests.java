@@ -52,13 +52,13 @@ class HyParViewPropertyTests {
         SplittableRandom random = new SplittableRandom(seed);
         HyParViewFixture machine = new HyParViewFixture(config);
         IntStream.range(1, 12).forEach(i -> machine.rtts.put(peer("p" + i).node(), i * 10_000_000L));
-        Set<NodeId> heardOf = new HashSet<>();
+        Set<NodeId> mentioned = new HashSet<>();
         for (int i = 0; i < INPUTS; i++) {
             machine.now += random.nextInt(3) == 0 ? random.nextInt(40_000) : 0;
             MembershipInput input = input(random, machine);
-            remember(input, heardOf);
+            remember(input, mentioned);
             machine.handle(input);
-            check(machine, config, heardOf);
+            check(machine, config, mentioned);
         }
     }
 

@@ -134,14 +134,14 @@ class HyParViewTests {
 
     @Test
     void crossingProposalsResolveToTheSmallerEdge() {
-        long own = proposeTo("x");
-        machine.receive("x", new Neighbor(own + 1, Priority.LOW));
+        long localEdge = proposeTo("x");
+        machine.receive("x", new Neighbor(localEdge + 1, Priority.LOW));
         assertThat(machine.sent("x", MembershipMessage.class)).isEmpty();
         assertThat(machine.active()).doesNotContain("x");
 
-        machine.receive("x", new Neighbor(own - 1, Priority.LOW));
-        assertThat(machine.sent("x", NeighborReply.class)).containsExactly(new NeighborReply(own - 1, true));
-        assertThat(machine.view.edge(peer("x").node())).hasValue(own - 1);
+        machine.receive("x", new Neighbor(localEdge - 1, Priority.LOW));
+        assertThat(machine.sent("x", NeighborReply.class)).containsExactly(new NeighborReply(localEdge - 1, true));
+        assertThat(machine.view.edge(peer("x").node())).hasValue(localEdge - 1);
         assertThat(machine.view.pending()).isZero();
     }
 
@@ -163,11 +163,11 @@ class HyParViewTests {
     @Test
     void fault3TwoNodesThatJoinEachOtherAtTheSameMomentAgreeOnOneEdge() {
         machine.handle(new MembershipInput.ContactReached(peer("a")));
-        long own = machine.sent("a", Join.class).get(0).edge();
-        machine.receive("a", new Join(own + 1));
+        long localEdge = machine.sent("a", Join.class).get(0).edge();
+        machine.receive("a", new Join(localEdge + 1));
         assertThat(machine.active()).isEmpty();
-        machine.receive("a", new NeighborReply(own, true));
-        assertThat(machine.view.edge(peer("a").node())).hasValue(own);
+        machine.receive("a", new NeighborReply(localEdge, true));
+        assertThat(machine.view.edge(peer("a").node())).hasValue(localEdge);
     }
 
     @Test
@@ -228,7 +228,7 @@ class HyParViewTests {
     }
 
     @Test
-    void memberThatWasReachedIsAskedWhileThereIsRoomAndOneThatLeftIsNoCandidate() {
+    void reachedMemberGetsARequestWhileASlotIsFreeAndOneThatLeftIsNoCandidate() {
         machine.withActive("a").handle(new MembershipInput.MemberReached(peer("x")));
         assertThat(machine.connects("x")).isTrue();
         machine.handle(new MembershipInput.Left(peer("x").node()));

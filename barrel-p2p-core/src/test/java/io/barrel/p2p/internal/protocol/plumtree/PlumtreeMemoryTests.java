@@ -208,7 +208,7 @@ class PlumtreeMemoryTests {
 
     /** A member that announces what does not exist, at any rate. */
     @Test
-    void whoFloodsWithAnnouncementsTakesNoRoomFromOthers() {
+    void peerThatFloodsWithAnnouncementsTakesNoCapacityFromOthers() {
         PlumtreeFixture machine = PlumtreeFixture.with("honest", "liar");
         machine.receive("liar", ihave(announcement(-1, 0))).receive("honest", ihave(announcement(-1, 0)));
         machine.receive("honest", ihave(announcement(-2, 0)));

@@ -104,9 +104,9 @@ class PlumtreeRepairTests {
         machine.receive("b", new Graft(List.of(id(9), id(1))));
         assertThat(machine.eager()).containsExactly("a", "b");
         assertThat(machine.sent()).extracting(RecordingEffects.Send::to).containsExactly(PlumtreeFixture.node("b"));
-        Push answer = machine.sent("b", Push.class).get(0);
-        assertThat(answer.id()).isEqualTo(id(1));
-        assertThat(answer.round()).isEqualTo(1);
+        Push response = machine.sent("b", Push.class).get(0);
+        assertThat(response.id()).isEqualTo(id(1));
+        assertThat(response.round()).isEqualTo(1);
     }
 
     @Test

@@ -42,7 +42,7 @@ class RelayManagerTests {
     }
 
     /** The neighbour answers the question for a route. */
-    private void answer(boolean found) {
+    private void reply(boolean found) {
         RelayMessage.Request request = outputs.stream()
                 .filter(RecordingEffects.Send.class::isInstance)
                 .map(output -> (RelayMessage.Request) ((RecordingEffects.Send) output).message(RelayMessage.class))
@@ -56,7 +56,7 @@ class RelayManagerTests {
     private void linkOverTheNeighbour() {
         relays.connect(FAR, 0);
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
-        answer(true);
+        reply(true);
         relays.onLinked(FAR.node(), ROUTE, 0);
         outputs.clear();
     }
@@ -66,7 +66,7 @@ class RelayManagerTests {
         relays.connect(FAR, 0);
         assertThat(taken()).containsExactly(new RecordingEffects.Connect(FAR));
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
-        answer(true);
+        reply(true);
 
         assertThat(taken()).containsExactly(new RelayOutput.ConnectOver(FAR, ROUTE, "nothing answered"));
         relays.onLinked(FAR.node(), ROUTE, 0);
@@ -77,13 +77,13 @@ class RelayManagerTests {
     void nodeWithoutAnyWayIsUnreachableForTheFirstReason() {
         relays.connect(FAR, 0);
         relays.onConnectFailed(FAR.node(), false, "nothing answered", 0);
-        answer(false);
+        reply(false);
 
         assertThat(taken()).containsExactly(new RelayOutput.Unreachable(FAR.node(), "nothing answered"));
     }
 
     @Test
-    void nodeThatRefusesIsNotLookedForElsewhere() {
+    void noRouteIsSearchedToANodeThatRefuses() {
         relays.connect(FAR, 0);
         taken();
         relays.onConnectFailed(FAR.node(), true, "revoked", 0);

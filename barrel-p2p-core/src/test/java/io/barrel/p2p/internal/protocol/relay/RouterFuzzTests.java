@@ -32,7 +32,7 @@ class RouterFuzzTests implements RouterPorts {
     private static final RelayConfig CONFIG = new RelayConfig(8, Duration.ofSeconds(60), 4);
 
     private final Set<NodeId> linked = new LinkedHashSet<>();
-    private final Set<NodeId> sought = new HashSet<>();
+    private final Set<NodeId> targets = new HashSet<>();
     private final Map<NodeId, Long> ids = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
 
@@ -73,7 +73,7 @@ class RouterFuzzTests implements RouterPorts {
                 default -> new RouterInput.ReplyReceived(peer, reply(random, peer));
             };
             if (input instanceof RouterInput.Find find) {
-                sought.add(find.target());
+                targets.add(find.target());
             }
             handle(router, input, now);
             assertThat(router.inFlight()).isLessThanOrEqualTo(2 * CONFIG.maxInFlight());
@@ -83,7 +83,7 @@ class RouterFuzzTests implements RouterPorts {
         handle(router, new RouterInput.Connected(SELF, false), Long.MAX_VALUE / 2);
         handle(router, new RouterInput.TimerFired(RouterTimer.EXPIRE), Long.MAX_VALUE / 2);
         assertThat(router.inFlight()).isZero();
-        assertThat(sought).as("searches without an end").isEmpty();
+        assertThat(targets).as("searches without an end").isEmpty();
     }
 
     private void handle(Router router, RouterInput input, long now) {
@@ -104,41 +104,41 @@ class RouterFuzzTests implements RouterPorts {
                 }
             } else if (output instanceof RouterOutput.Found found) {
                 assertThat(found.route().origin()).isEqualTo(SELF);
-                assertThat(sought.remove(found.route().target())).isTrue();
+                assertThat(targets.remove(found.route().target())).isTrue();
             } else if (output instanceof RouterOutput.NotFound notFound) {
-                assertThat(sought.remove(notFound.target())).isTrue();
+                assertThat(targets.remove(notFound.target())).isTrue();
             } else if (output instanceof RouterOutput.LinkNeeded connect) {
                 assertThat(connect.node()).isNotEqualTo(SELF);
             }
         }
     }
 
-    private static NodeId anybody(FuzzedRandom random) {
+    private static NodeId anyNode(FuzzedRandom random) {
         return random.nextInt(4) == 0 ? SELF : random.any(PEERS);
     }
 
-    private static List<NodeId> path(FuzzedRandom random, int most) {
+    private static List<NodeId> path(FuzzedRandom random, int max) {
         List<NodeId> path = new ArrayList<>();
-        for (int i = random.nextInt(most + 1); i > 0; i--) {
-            path.add(anybody(random));
+        for (int i = random.nextInt(max + 1); i > 0; i--) {
+            path.add(anyNode(random));
         }
         return path;
     }
 
     /** By a sender mostly who is the last that it says the request has passed. */
     /** As it comes from the codec, which refuses those that would grow too long. */
-    private static RelayMessage.Request decodable(RelayMessage.Request said) {
-        return DecoderContract.decoded(() -> RelayCodec.decode(RelayCodec.encode(said)))
+    private static RelayMessage.Request decodable(RelayMessage.Request request) {
+        return DecoderContract.decoded(() -> RelayCodec.decode(RelayCodec.encode(request)))
                 .flatMap(message -> message)
                 .map(RelayMessage.Request.class::cast)
                 .orElseGet(() -> new RelayMessage.Request(
-                        said.id(), said.target(), 0, said.visited().subList(0, 1)));
+                        request.id(), request.target(), 0, request.visited().subList(0, 1)));
     }
 
     private static RelayMessage.Request request(FuzzedRandom random, NodeId from) {
         List<NodeId> visited = path(random, Route.MAX_NODES - 1);
-        visited.add(random.nextInt(8) == 0 ? anybody(random) : from);
-        return new RelayMessage.Request(random.small(), anybody(random), random.nextInt(Router.TTL + 1), visited);
+        visited.add(random.nextInt(8) == 0 ? anyNode(random) : from);
+        return new RelayMessage.Request(random.small(), anyNode(random), random.nextInt(Router.TTL + 1), visited);
     }
 
     private RelayMessage.Reply reply(FuzzedRandom random, NodeId from) {
@@ -149,7 +149,7 @@ class RouterFuzzTests implements RouterPorts {
             path.add(target);
         }
         while (path.size() < 2) {
-            path.add(anybody(random));
+            path.add(anyNode(random));
         }
         long id = random.nextInt(4) == 0 ? random.small() : ids.getOrDefault(target, 0L);
         return new RelayMessage.Reply(id, random.nextBoolean(), path);

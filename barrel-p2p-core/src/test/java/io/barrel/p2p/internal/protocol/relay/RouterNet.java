@@ -46,7 +46,7 @@ final class RouterNet {
                             config,
                             new View(node),
                             new Random(seed),
-                            new RecordingEffects<>(output -> carryOut(node, output))));
+                            new RecordingEffects<>(output -> apply(node, output))));
         }
     }
 
@@ -104,7 +104,7 @@ final class RouterNet {
         }
     }
 
-    private void carryOut(NodeId at, ProtocolOutput output) {
+    private void apply(NodeId at, ProtocolOutput output) {
         if (output instanceof RecordingEffects.Send send) {
             sent.add(send.message(RelayMessage.class));
             deliver(at, send);

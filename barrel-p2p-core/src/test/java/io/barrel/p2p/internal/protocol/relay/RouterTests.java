@@ -49,7 +49,7 @@ class RouterTests {
     }
 
     @Test
-    void neighbourThatCannotAsksAnother() {
+    void neighbourWithoutARouteForwardsTheRequest() {
         RouterNet net = net("a", "r", "s", "t", "b");
         net.link("a", "r");
         net.link("r", "s");
@@ -106,7 +106,7 @@ class RouterTests {
     }
 
     @Test
-    void lateAnswerChangesNothing() {
+    void lateReplyChangesNothing() {
         RouterNet net = net("a", "r", "b");
         net.link("a", "r");
         net.dialsEnd = false;

@@ -75,16 +75,16 @@ class DigestTreeTests {
             for (int depth = random.nextInt(i % 3 == 0 ? 17 : 4); depth > 0; depth--) {
                 prefix = prefix.child(HashPrefix.childOf(prefix.depth(), hash));
             }
-            HashPrefix asked = prefix;
+            HashPrefix requested = prefix;
             List<ReplicaEntry> below = sorted.stream()
-                    .filter(entry -> asked.contains(entry.keyHash()))
+                    .filter(entry -> requested.contains(entry.keyHash()))
                     .toList();
-            assertThat(tree.size(asked, true)).isEqualTo(below.size());
-            assertThat(tree.digest(asked, true))
+            assertThat(tree.size(requested, true)).isEqualTo(below.size());
+            assertThat(tree.digest(requested, true))
                     .isEqualTo(below.stream().mapToLong(ReplicaEntry::hash).sum());
-            assertThat(walk(tree, asked, ByteString.EMPTY)).isEqualTo(below);
+            assertThat(walk(tree, requested, ByteString.EMPTY)).isEqualTo(below);
             ReplicaEntry after = entry("k" + random.nextInt(3_000), 1, "");
-            assertThat(walk(tree, asked, after.key()))
+            assertThat(walk(tree, requested, after.key()))
                     .isEqualTo(below.stream()
                             .filter(entry -> PLACE.compare(entry, after) > 0)
                             .toList());

@@ -47,12 +47,12 @@ public final class FuzzedReplica {
     /**
      * A message.
      *
-     * @param asked what the replica sent last, to be answered in its session mostly; null if nothing
+     * @param lastSent what the replica sent last, to be answered in its session mostly; null if nothing
      * @throws io.barrel.p2p.wire.MalformedInputException if no codec would have let it through
      */
-    public Optional<ReplicaMessage> message(ReplicaMessage asked) {
-        ReplicaMessage said = said(random.nextInt(4) == 0 ? random.nextLong() : asked.session());
-        return ReplicaCodec.decode(ReplicaCodec.encode(new ReplicaFrame("r", said)))
+    public Optional<ReplicaMessage> message(ReplicaMessage lastSent) {
+        ReplicaMessage message = randomMessage(random.nextInt(4) == 0 ? random.nextLong() : lastSent.session());
+        return ReplicaCodec.decode(ReplicaCodec.encode(new ReplicaFrame("r", message)))
                 .map(ReplicaFrame::message);
     }
 
@@ -61,7 +61,7 @@ public final class FuzzedReplica {
         return new Pushed(0);
     }
 
-    private ReplicaMessage said(long session) {
+    private ReplicaMessage randomMessage(long session) {
         return switch (random.nextInt(6)) {
             case 0 -> new Compare(session, some(4, () -> new Digest(prefix(), random.small())));
             case 1 -> new Differences(session, 1 + random.nextInt(3), some(4, this::difference));
@@ -98,9 +98,9 @@ public final class FuzzedReplica {
         return new HashPrefix(random.nextLong() & mask, depth);
     }
 
-    private <T> List<T> some(int most, Supplier<T> next) {
+    private <T> List<T> some(int max, Supplier<T> next) {
         List<T> some = new ArrayList<>();
-        for (int i = random.nextInt(most + 1); i > 0; i--) {
+        for (int i = random.nextInt(max + 1); i > 0; i--) {
             some.add(next.get());
         }
         return some;

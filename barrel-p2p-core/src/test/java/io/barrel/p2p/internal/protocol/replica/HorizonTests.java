@@ -109,12 +109,12 @@ class HorizonTests {
     void joinerInheritsLineageAndHorizon() {
         List<Node> nodes = removalDuringADowntime();
         net.run(LONG);
-        Node heir = start("heir");
+        Node successor = start("heir");
         net.stop(nodes.get(0));
         Node back = net.start("away", nodes.get(1).disk);
         net.run(WHILE);
 
-        assertThat(keys(heir)).containsOnly("stays", "unconfirmed");
+        assertThat(keys(successor)).containsOnly("stays", "unconfirmed");
         assertThat(setAside(back)).containsExactly("removed");
     }
 

@@ -71,13 +71,13 @@ class HostileReplicaTests {
     }
 
     /** Answers every request until none comes; how many came. */
-    private int converse(Function<ReplicaMessage, ReplicaMessage> answers) {
+    private int runSession(Function<ReplicaMessage, ReplicaMessage> responder) {
         compareAtOnce();
         int requests = 0;
         while (sent().isPresent()) {
             requests++;
             now++;
-            receive(answers.apply(sent().get()));
+            receive(responder.apply(sent().get()));
         }
         return requests;
     }
@@ -95,15 +95,15 @@ class HostileReplicaTests {
     @Test
     void answersOfAnotherSessionPeerOrKindAreIgnoredAndCounted() {
         long session = compareAtOnce().session();
-        Differences answer = new Differences(session, 1, List.of());
+        Differences response = new Differences(session, 1, List.of());
         receive(new Differences(session + 1, 1, List.of()));
-        handle(new Received(node("other"), answer));
+        handle(new Received(node("other"), response));
         receive(new Pushed(session));
         receive(new Entries(session, List.of(), List.of(), 1, ByteString.EMPTY));
         assertThat(replica.unexpected()).isEqualTo(4);
         assertThat(replica.sessionsCompleted()).isZero();
-        receive(answer);
-        receive(answer);
+        receive(response);
+        receive(response);
         assertThat(replica.sessionsCompleted()).isEqualTo(1);
         assertThat(replica.unexpected()).isEqualTo(5);
     }
@@ -125,17 +125,17 @@ class HostileReplicaTests {
     }
 
     @Test
-    void entriesOutsideTheRangesAskedForAreNotTaken() {
+    void entriesOutsideTheRequestedRangesAreNotAccepted() {
         Compare root = compareAtOnce();
-        ReplicaEntry asked = entry("k", 1, "v");
+        ReplicaEntry requested = entry("k", 1, "v");
         ReplicaEntry other = entry("other", 1, "v");
-        assertThat(HashPrefix.childOf(0, other.keyHash())).isNotEqualTo(HashPrefix.childOf(0, asked.keyHash()));
+        assertThat(HashPrefix.childOf(0, other.keyHash())).isNotEqualTo(HashPrefix.childOf(0, requested.keyHash()));
         List<Long> children = new ArrayList<>(Collections.nCopies(16, 0L));
-        children.set(HashPrefix.childOf(0, asked.keyHash()), 7L);
+        children.set(HashPrefix.childOf(0, requested.keyHash()), 7L);
         receive(new Differences(root.session(), 1, List.of(new Branch(HashPrefix.ROOT, children))));
         assertThat(sent()).containsInstanceOf(Fetch.class);
-        receive(new Entries(root.session(), List.of(other, asked), List.of(99L), 1, ByteString.EMPTY));
-        assertThat(replica.get(asked.key())).isEqualTo(asked);
+        receive(new Entries(root.session(), List.of(other, requested), List.of(99L), 1, ByteString.EMPTY));
+        assertThat(replica.get(requested.key())).isEqualTo(requested);
         assertThat(replica.get(other.key())).isNull();
         assertThat(replica.unexpected()).isEqualTo(2);
         assertThat(replica.sessionsCompleted()).isEqualTo(1);
@@ -144,7 +144,7 @@ class HostileReplicaTests {
     @Test
     void onlyWhatWasListedIsPushedOnDemand() {
         replica.install(ReplicaTests.entries(20, 1));
-        int requests = converse(request -> {
+        int requests = runSession(request -> {
             if (request instanceof Compare compare) {
                 return differing(compare, 3);
             }
@@ -170,7 +170,7 @@ class HostileReplicaTests {
     void peerThatDiffersEverywhereIsFollowedNoDeeperThanOurOwnTree() {
         replica.install(ReplicaTests.entries(10_000, 1));
         SplittableRandom random = new SplittableRandom(1);
-        int requests = converse(request ->
+        int requests = runSession(request ->
                 request instanceof Compare compare ? differing(compare, random.nextLong()) : nothing(request));
         // 1 + 16 + 256 inner nodes, and at most 16 ranges of each.
         assertThat(requests).isLessThan(1 + 16 + 256 + 273 * 16 / 16);
@@ -180,8 +180,8 @@ class HostileReplicaTests {
 
     private static ReplicaMessage differing(Compare compare, long digest) {
         List<Difference> differences = new ArrayList<>();
-        for (Digest asked : compare.digests()) {
-            differences.add(new Branch(asked.prefix(), Collections.nCopies(16, digest)));
+        for (Digest requested : compare.digests()) {
+            differences.add(new Branch(requested.prefix(), Collections.nCopies(16, digest)));
         }
         return new Differences(compare.session(), compare.digests().size(), differences);
     }
@@ -198,7 +198,7 @@ class HostileReplicaTests {
         List<ReplicaEntry> keys = new ArrayList<>(ReplicaTests.entries(SyncSession.MAX_REQUESTS + 1, 1));
         keys.sort(Comparator.comparing(ReplicaEntry::keyHash, Long::compareUnsigned));
         int[] next = {0};
-        int requests = converse(request -> request instanceof Compare compare
+        int requests = runSession(request -> request instanceof Compare compare
                 ? differing(compare, 3)
                 : new Entries(
                         request.session(),
@@ -213,7 +213,7 @@ class HostileReplicaTests {
     @Test
     void answerWithoutProgressEndsTheSync() {
         ByteString first = bytes("any");
-        int requests = converse(request -> {
+        int requests = runSession(request -> {
             return request instanceof Compare compare
                     ? differing(compare, 3)
                     : new Entries(request.session(), List.of(), List.of(), 0, first);
@@ -224,7 +224,7 @@ class HostileReplicaTests {
     }
 
     @Test
-    void answerThatClaimsMoreThanWasAskedEndsTheSync() {
+    void responseThatClaimsMoreThanWasRequestedEndsTheSync() {
         Compare root = compareAtOnce();
         receive(new Differences(root.session(), 2, List.of()));
         assertThat(sent()).isEmpty();
@@ -233,7 +233,7 @@ class HostileReplicaTests {
     }
 
     @Test
-    void peerThatAnswersSlowlyHoldsTheTurnForFiveMinutesAtMost() {
+    void slowPeerHoldsTheSyncSlotForFiveMinutesAtMost() {
         replica.install(ReplicaTests.entries(100_000, 1));
         ReplicaMessage request = compareAtOnce();
         handle(new NeighborUp(node("next")));

@@ -23,7 +23,7 @@ class LwwMapStateFuzzTests {
     private static final NodeId PEER = ReplicaNet.node("peer");
 
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long now;
 
     /** One object of the class gets every input: the state of one run is in another. */
@@ -34,7 +34,7 @@ class LwwMapStateFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> ReplicaNet.EPOCH + now, Duration.ofMinutes(1));
-        LwwMapState part = new LwwMapState(
+        LwwMapState state = new LwwMapState(
                 MAP,
                 ReplicaConfig.DEFAULT,
                 ReplicaNet.node("self"),
@@ -45,34 +45,34 @@ class LwwMapStateFuzzTests {
         while (random.hasMore()) {
             now += random.nextInt(4) == 0 ? random.nextInt(60_000) : 0;
             if (random.nextInt(3) == 0) {
-                write(part, random);
+                write(state, random);
             } else {
-                part.handle(input(random, hostile), now);
-                assertThat(outputs).noneMatch(PartOutput.Answered.class::isInstance);
+                state.handle(input(random, hostile), now);
+                assertThat(outputs).noneMatch(StateOutput.CommandCompleted.class::isInstance);
             }
             for (ProtocolOutput output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
-                    asked = send.message(ReplicaEnvelope.class).message();
+                    lastSent = send.message(ReplicaEnvelope.class).message();
                 }
             }
             outputs.clear();
         }
     }
 
-    private void write(LwwMapState part, FuzzedRandom random) {
+    private void write(LwwMapState state, FuzzedRandom random) {
         ByteString value = random.nextInt(3) == 0 ? null : value(random);
         MapCommand command = new MapCommand(MAP, key(random), value);
 
-        part.handle(new StateInput.Execute(command), now);
+        state.handle(new StateInput.Execute(command), now);
 
-        List<PartOutput.Answered> answers = outputs.stream()
-                .filter(PartOutput.Answered.class::isInstance)
-                .map(PartOutput.Answered.class::cast)
+        List<StateOutput.CommandCompleted> results = outputs.stream()
+                .filter(StateOutput.CommandCompleted.class::isInstance)
+                .map(StateOutput.CommandCompleted.class::cast)
                 .toList();
-        assertThat(answers).singleElement().satisfies(answered -> {
-            assertThat(answered.command()).isSameAs(command);
-            if (answered.answer().outcome() == CommandResult.Outcome.DONE) {
-                assertThat(part.map().get(command.key())).isEqualTo(value);
+        assertThat(results).singleElement().satisfies(completed -> {
+            assertThat(completed.command()).isSameAs(command);
+            if (completed.result().outcome() == CommandResult.Outcome.DONE) {
+                assertThat(state.map().get(command.key())).isEqualTo(value);
             }
         });
     }
@@ -88,9 +88,9 @@ class LwwMapStateFuzzTests {
             default ->
                 new ReplicaInput.Received(
                         PEER,
-                        DecoderContract.decoded(() -> hostile.message(asked))
-                                .flatMap(said -> said)
-                                .orElse(asked));
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
+                                .flatMap(decoded -> decoded)
+                                .orElse(lastSent));
         };
     }
 

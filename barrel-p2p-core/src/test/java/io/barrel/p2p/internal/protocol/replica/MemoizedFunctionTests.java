@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class MemoizedFunctionTests {
 
-    private final List<String> asked = new ArrayList<>();
+    private final List<String> calls = new ArrayList<>();
     private final MemoizedFunction<String, Integer> lengths = new MemoizedFunction<>(this::length);
 
     private int length(String text) {
-        asked.add(text);
+        calls.add(text);
         if (text.isEmpty()) {
             throw new IllegalArgumentException("there is no text");
         }
@@ -26,14 +26,14 @@ class MemoizedFunctionTests {
         assertThat(lengths.apply("one")).isEqualTo(3);
         assertThat(lengths.apply("three")).isEqualTo(5);
         assertThat(lengths.apply("one")).isEqualTo(3);
-        assertThat(asked).containsExactly("one", "three", "one");
+        assertThat(calls).containsExactly("one", "three", "one");
     }
 
     @Test
     void primedResultIsNotComputed() {
         lengths.prime("one", 3);
         assertThat(lengths.apply("one")).isEqualTo(3);
-        assertThat(asked).isEmpty();
+        assertThat(calls).isEmpty();
     }
 
     @Test
@@ -41,6 +41,6 @@ class MemoizedFunctionTests {
         for (int time = 0; time < 2; time++) {
             assertThatExceptionOfType(IllegalArgumentException.class).isThrownBy(() -> lengths.apply(""));
         }
-        assertThat(asked).hasSize(2);
+        assertThat(calls).hasSize(2);
     }
 }

@@ -19,16 +19,16 @@ import org.junit.jupiter.api.Test;
 class OwnedStateTests {
 
     private static final long WALL = 1_700_000_000_000L;
-    private static final long LIFE = (WALL - 1_000) << 16;
+    private static final long INCARNATION = (WALL - 1_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final NodeId OTHER = NodeId.of("other@h");
     private static final ByteString VALUE = ByteString.copyFromUtf8("value");
 
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private final Part part = new Part();
+    private final Part state = new Part();
 
     /** A command to write entries. */
-    private record Say(List<String> subjects) implements StateCommand {
+    private record Write(List<String> subjects) implements StateCommand {
 
         @Override
         public String stateName() {
@@ -47,18 +47,18 @@ class OwnedStateTests {
                     ReplicaConfig.DEFAULT,
                     new StatePorts(
                             SELF,
-                            LIFE,
+                            INCARNATION,
                             new HybridClock(() -> WALL, Duration.ofMinutes(1)),
                             () -> WALL,
                             () -> false,
-                            node -> new MemberLiveness(LIFE, true, false),
+                            node -> new MemberLiveness(INCARNATION, true, false),
                             new SplittableRandom(1)),
                     new RecordingEffects<>(outputs::add));
         }
 
         @Override
         protected CommandResult apply(StateCommand command) {
-            ((Say) command).subjects().forEach(subject -> publish(subject, VALUE));
+            ((Write) command).subjects().forEach(subject -> publish(subject, VALUE));
             return CommandResult.DONE;
         }
 
@@ -79,10 +79,10 @@ class OwnedStateTests {
 
     @Test
     void entryOfAnotherNodeIsDecodedOnce() {
-        ReplicaEntry entry = new OwnedEntry("subject", OTHER, LIFE, LIFE, VALUE).encode();
-        part.handle(new ReplicaInput.Delta(OTHER, List.of(entry)), 0);
+        ReplicaEntry entry = new OwnedEntry("subject", OTHER, INCARNATION, INCARNATION, VALUE).encode();
+        state.handle(new ReplicaInput.Delta(OTHER, List.of(entry)), 0);
 
-        assertThat(part.shown).hasSize(3).allSatisfy(shown -> assertThat(shown).isSameAs(part.shown.get(0)));
+        assertThat(state.shown).hasSize(3).allSatisfy(shown -> assertThat(shown).isSameAs(state.shown.get(0)));
     }
 
     private List<OwnedEntry> broadcast() {
@@ -97,7 +97,7 @@ class OwnedStateTests {
 
     @Test
     void onlyTheLastOfSeveralEntriesAboutASubjectIsBroadcast() {
-        part.handle(new StateInput.Execute(new Say(List.of("a", "b", "a", "c"))), 0);
+        state.handle(new StateInput.Execute(new Write(List.of("a", "b", "a", "c"))), 0);
 
         List<OwnedEntry> broadcast = broadcast();
         assertThat(broadcast).extracting(OwnedEntry::name).containsExactly("b", "a", "c");
@@ -108,10 +108,10 @@ class OwnedStateTests {
     void allIsBroadcastAgainInANewIncarnation() {
         List<String> subjects =
                 IntStream.range(0, 5_000).mapToObj(i -> "subject-" + i).toList();
-        part.handle(new StateInput.Execute(new Say(subjects)), 0);
+        state.handle(new StateInput.Execute(new Write(subjects)), 0);
         assertThat(broadcast()).extracting(OwnedEntry::name).isEqualTo(subjects);
 
-        part.handle(new StateInput.IncarnationChanged(LIFE + 1, false), 0);
-        assertThat(broadcast()).hasSize(subjects.size()).allMatch(entry -> entry.incarnation() == LIFE + 1);
+        state.handle(new StateInput.IncarnationChanged(INCARNATION + 1, false), 0);
+        assertThat(broadcast()).hasSize(subjects.size()).allMatch(entry -> entry.incarnation() == INCARNATION + 1);
     }
 }

@@ -30,7 +30,7 @@ class ReplicaFuzzTests {
 
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Map<ByteString, ReplicaEntry> model = new HashMap<>();
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -55,9 +55,9 @@ class ReplicaFuzzTests {
                 default ->
                     new ReplicaInput.Received(
                             peer,
-                            DecoderContract.decoded(() -> hostile.message(asked))
-                                    .flatMap(said -> said)
-                                    .orElse(asked));
+                            DecoderContract.decoded(() -> hostile.message(lastSent))
+                                    .flatMap(decoded -> decoded)
+                                    .orElse(lastSent));
             };
             if (input instanceof ReplicaInput.Put put
                     && !replica.hasCapacityFor(put.entry().key())) {
@@ -73,8 +73,8 @@ class ReplicaFuzzTests {
         for (ProtocolOutput output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
                 sent++;
-                asked = send.message(ReplicaEnvelope.class).message();
-                ReplicaFrame frame = new ReplicaFrame("r", asked);
+                lastSent = send.message(ReplicaEnvelope.class).message();
+                ReplicaFrame frame = new ReplicaFrame("r", lastSent);
                 assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
             } else if (output instanceof ReplicaOutput.Changed changed) {
                 changed(changed);

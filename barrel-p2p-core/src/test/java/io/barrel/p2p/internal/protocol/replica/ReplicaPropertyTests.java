@@ -136,12 +136,12 @@ class ReplicaPropertyTests {
         Map<String, ReplicaEntry> left = a.content();
         Map<String, ReplicaEntry> right = b.content();
         long count = 0;
-        for (Map.Entry<String, ReplicaEntry> mine : left.entrySet()) {
-            ReplicaEntry other = right.get(mine.getKey());
+        for (Map.Entry<String, ReplicaEntry> leftEntry : left.entrySet()) {
+            ReplicaEntry other = right.get(leftEntry.getKey());
             if (other == null) {
                 count++;
-            } else if (!other.equals(mine.getValue())) {
-                count += other.version().equals(mine.getValue().version()) ? 2 : 1;
+            } else if (!other.equals(leftEntry.getValue())) {
+                count += other.version().equals(leftEntry.getValue().version()) ? 2 : 1;
             }
         }
         return count

@@ -20,9 +20,9 @@ public final class StandaloneReplica {
     }
 
     /** Starts a replicated state, which is synchronized at once. */
-    public static <P extends DurableState> P started(P part) {
-        part.handle(new SyncInput.Started(), 0);
-        part.handle(new SyncInput.ContactsTried(ContactSearchResult.ALONE), 0);
-        return part;
+    public static <P extends DurableState> P started(P state) {
+        state.handle(new SyncInput.Started(), 0);
+        state.handle(new SyncInput.ContactsTried(ContactSearchResult.ALONE), 0);
+        return state;
     }
 }

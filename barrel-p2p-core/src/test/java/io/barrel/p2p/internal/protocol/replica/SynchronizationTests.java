@@ -218,20 +218,20 @@ class SynchronizationTests {
         Node founder = founder(3_000);
         founder.map.writeTombstone(bytes("gone"), net.now);
         net.run(Duration.ofHours(2));
-        Node heir = empty("heir");
+        Node successor = empty("heir");
 
-        assertThat(handOver(founder, heir)).isEqualTo(Receipt.STORED);
-        assertThat(heir.content()).isEqualTo(founder.content());
-        assertThat(heir.isSynchronized()).isTrue();
+        assertThat(handOver(founder, successor)).isEqualTo(Receipt.STORED);
+        assertThat(successor.content()).isEqualTo(founder.content());
+        assertThat(successor.isSynchronized()).isTrue();
     }
 
     @Test
-    void peerThatStopsItselfSaysSo() {
+    void peerThatIsStoppingReportsIt() {
         Node founder = founder(1);
-        Node heir = empty("heir");
-        heir.handle(new SyncInput.Left());
+        Node successor = empty("heir");
+        successor.handle(new SyncInput.Left());
 
-        assertThat(handOver(founder, heir)).isEqualTo(Receipt.LEAVING);
+        assertThat(handOver(founder, successor)).isEqualTo(Receipt.LEAVING);
     }
 
     @Test

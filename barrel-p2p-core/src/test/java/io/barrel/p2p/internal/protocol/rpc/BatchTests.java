@@ -40,8 +40,8 @@ class BatchTests {
         b.handling = output -> {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 delivered.add(deliver.delivery());
-            } else if (output instanceof ExchangeOutput.DeliverBeside beside) {
-                delivered.add(beside.delivery());
+            } else if (output instanceof ExchangeOutput.DeliverOutOfOrder outOfOrder) {
+                delivered.add(outOfOrder.delivery());
             }
         };
         return delivered;

@@ -32,7 +32,7 @@ class ExchangeFuzzTests implements ExchangePorts {
     private static final List<MessagingFailure> FAILURES = List.of(MessagingFailure.values());
 
     /** Those that the server side can report. */
-    private static final List<MessagingFailure> TOLD = List.of(
+    private static final List<MessagingFailure> REMOTE_FAILURES = List.of(
             MessagingFailure.NO_HANDLER,
             MessagingFailure.REJECTED,
             MessagingFailure.UNREACHABLE,
@@ -99,10 +99,10 @@ class ExchangeFuzzTests implements ExchangePorts {
         while (random.hasMore()) {
             now += random.nextInt(4) == 0 ? random.nextInt(20_000) : 0;
             step(random);
-            carryOut();
+            applyOutputs();
         }
         exchange.handle(new ExchangeInput.Stop(), now);
-        carryOut();
+        applyOutputs();
         assertThat(ended).containsExactlyInAnyOrderElementsOf(calls);
         assertThat(exchange.pending()).isZero();
         assertThat(memory.received().used()).as("memory taken after the stop").isZero();
@@ -149,7 +149,7 @@ class ExchangeFuzzTests implements ExchangePorts {
             }
             case 8 -> {
                 if (!delivered.isEmpty()) {
-                    answer(random, delivered.remove(random.nextInt(delivered.size())));
+                    reply(random, delivered.remove(random.nextInt(delivered.size())));
                 }
             }
             default ->
@@ -159,13 +159,13 @@ class ExchangeFuzzTests implements ExchangePorts {
         }
     }
 
-    private void answer(FuzzedRandom random, Delivery delivery) {
+    private void reply(FuzzedRandom random, Delivery delivery) {
         delivery.end();
         if (delivery.message().wantsReply()) {
             handle(
                     random.nextBoolean()
                             ? new ExchangeInput.Replied(delivery, ByteBuffer.allocate(1))
-                            : new ExchangeInput.Failed(delivery, random.any(TOLD), "no"));
+                            : new ExchangeInput.Failed(delivery, random.any(REMOTE_FAILURES), "no"));
         }
         handle(new ExchangeInput.HandlerReturned(delivery));
         inWindow.merge(delivery.orderingKey(), -delivery.bytes(), Integer::sum);
@@ -180,7 +180,7 @@ class ExchangeFuzzTests implements ExchangePorts {
         exchange.handle(input, now);
     }
 
-    private void carryOut() {
+    private void applyOutputs() {
         List<ProtocolOutput> done = List.copyOf(outputs);
         outputs.clear();
         for (ProtocolOutput output : done) {
@@ -194,7 +194,7 @@ class ExchangeFuzzTests implements ExchangePorts {
             } else if (output instanceof ExchangeOutput.Deliver deliver) {
                 take(deliver.delivery());
                 deliver.delivery().begin();
-            } else if (output instanceof ExchangeOutput.DeliverBeside deliver && deliver.first()) {
+            } else if (output instanceof ExchangeOutput.DeliverOutOfOrder deliver && deliver.first()) {
                 take(deliver.delivery());
             } else if (output instanceof ExchangeOutput.Refuse refuse && refuse.first()) {
                 take(refuse.delivery());

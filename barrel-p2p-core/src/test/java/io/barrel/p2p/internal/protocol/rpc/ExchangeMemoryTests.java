@@ -111,7 +111,7 @@ class ExchangeMemoryTests {
         to.handlers.addAll(addresses);
         to.slow.addAll(addresses);
         Map<OutboundCall, Node> calls = new HashMap<>();
-        List<String> said = new ArrayList<>();
+        List<String> sent = new ArrayList<>();
         List<Node> senders = new ArrayList<>();
         for (int sender = 0; sender < 6; sender++) {
             Node from = crowd.add("from" + sender);
@@ -121,11 +121,11 @@ class ExchangeMemoryTests {
                 String address = addresses.get(random.nextInt(2));
                 String text = i + "x".repeat(random.nextInt(3) == 0 ? 100_000 : 10);
                 calls.put(from.submit(to, address, text, random.nextBoolean(), 600_000), from);
-                said.add(from.id.name() + " " + address + " " + text);
+                sent.add(from.id.name() + " " + address + " " + text);
             }
         }
         boolean dropped = false;
-        while (to.handled.size() < said.size()) {
+        while (to.handled.size() < sent.size()) {
             crowd.run(1 + random.nextInt(100));
             for (int i = random.nextInt(20); i > 0 && !to.before.isEmpty(); i--) {
                 to.work();
@@ -141,7 +141,7 @@ class ExchangeMemoryTests {
 
         assertThat(dropped).isTrue();
         calls.forEach((call, from) -> assertThat(from.outcome(call)).startsWith("ok "));
-        assertThat(byConversation(to.handled)).isEqualTo(byConversation(said));
+        assertThat(byConversation(to.handled)).isEqualTo(byConversation(sent));
         assertThat(to.memory.received().used()).isZero();
     }
 
@@ -178,7 +178,7 @@ class ExchangeMemoryTests {
         net.run(100);
         assertThat(a.outcome(call)).isEqualTo("UNREACHABLE");
 
-        net.mendFor(a, b);
+        net.restoreFor(a, b);
         b.memory.received().release(all);
         net.run(60_000);
         assertThat(b.sent(Kind.AGAIN)).hasSize(2);
@@ -320,18 +320,18 @@ class ExchangeMemoryTests {
         long all = b.memory.received().max();
         net.link(a, b);
         b.memory.received().forceReserve(all);
-        say(1);
+        receiveCast(1);
         b.memory.received().release(all);
-        say(1);
-        say(3);
-        say(2);
-        say(3);
+        receiveCast(1);
+        receiveCast(3);
+        receiveCast(2);
+        receiveCast(3);
         net.run(100);
         assertThat(b.outputs(ExchangeOutput.Violated.class)).isEmpty();
         assertThat(b.handled).containsExactly("a echo m1", "a echo m2", "a echo m3");
     }
 
-    private void say(long number) {
+    private void receiveCast(long number) {
         b.handle(new ExchangeInput.Received(
                 a.id,
                 new MessageFrame(
@@ -428,11 +428,11 @@ class ExchangeMemoryTests {
     @Test
     void replyIsKeptWhileItsCallerMayWaitAndTheNodeCannotBeReached() {
         String large = "x".repeat(700_000);
-        OutboundCall patient = replyBehindBrokenLink(large, 60_000);
+        OutboundCall longTimeoutCall = replyBehindBrokenLink(large, 60_000);
         net.run(50_000);
-        net.mendFor(b, a);
+        net.restoreFor(b, a);
         net.run(100);
-        assertThat(a.outcome(patient)).isEqualTo("ok " + large);
+        assertThat(a.outcome(longTimeoutCall)).isEqualTo("ok " + large);
         assertThat(b.memory.received().used()).isZero();
     }
 
@@ -445,7 +445,7 @@ class ExchangeMemoryTests {
                 .as("only its number is kept")
                 .isLessThanOrEqualTo(NodeMemory.MESSAGE_OVERHEAD_BYTES);
 
-        net.mendFor(b, a);
+        net.restoreFor(b, a);
         b.slow.clear();
         OutboundCall next = a.request(b, "echo", "next");
         net.run(100);
@@ -455,15 +455,15 @@ class ExchangeMemoryTests {
 
     @Test
     void replyToNodeThatCannotBeReachedIsForgottenEarlyIfMemoryIsShort() {
-        OutboundCall patient = replyBehindBrokenLink("x".repeat(700_000), 60_000);
+        OutboundCall longTimeoutCall = replyBehindBrokenLink("x".repeat(700_000), 60_000);
         b.memory.received().forceReserve(b.memory.received().max() / 2);
         net.run(2 * PeerSession.UNREACHABLE_GRACE_MILLIS);
         assertThat(b.memory.received().used() - b.memory.received().max() / 2)
                 .isLessThanOrEqualTo(NodeMemory.MESSAGE_OVERHEAD_BYTES);
 
-        net.mendFor(b, a);
+        net.restoreFor(b, a);
         net.run(100);
-        assertThat(a.outcome(patient)).as("it is told, and does not wait on").isEqualTo("UNREACHABLE");
+        assertThat(a.outcome(longTimeoutCall)).as("it is told, and does not wait on").isEqualTo("UNREACHABLE");
     }
 
     @Test
@@ -480,13 +480,13 @@ class ExchangeMemoryTests {
     @Test
     void memberThatWasMarkedDeadAndGoesOnGetsItsSmallReply() {
         b.dead.add(a.id);
-        OutboundCall patient = replyBehindBrokenLink("small", 60_000);
+        OutboundCall longTimeoutCall = replyBehindBrokenLink("small", 60_000);
         net.run(30_000);
 
-        net.mendFor(b, a);
+        net.restoreFor(b, a);
         net.run(100);
 
-        assertThat(a.outcome(patient)).isEqualTo("ok small");
+        assertThat(a.outcome(longTimeoutCall)).isEqualTo("ok small");
     }
 
     @Test

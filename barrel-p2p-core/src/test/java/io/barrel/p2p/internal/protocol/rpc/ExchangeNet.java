@@ -84,7 +84,7 @@ final class ExchangeNet {
         boolean full;
 
         /** How many more frames its links take before they are full. */
-        int room = Integer.MAX_VALUE;
+        int capacity = Integer.MAX_VALUE;
 
         /** Whether it has {@link Exchange#CAPABILITY}. */
         boolean capable = true;
@@ -102,7 +102,7 @@ final class ExchangeNet {
 
         @Override
         public boolean isWritable(NodeId peer, int lane) {
-            return !full && room > 0 && links.contains(key(id, peer));
+            return !full && capacity > 0 && links.contains(key(id, peer));
         }
 
         @Override
@@ -205,11 +205,11 @@ final class ExchangeNet {
         private void act(ProtocolOutput output) {
             outputs.add(output);
             if (output instanceof RecordingEffects.Send send) {
-                room--;
+                capacity--;
                 transmit(this, send);
             } else if (handling != null
                     && (output instanceof ExchangeOutput.Deliver
-                            || output instanceof ExchangeOutput.DeliverBeside
+                            || output instanceof ExchangeOutput.DeliverOutOfOrder
                             || output instanceof ExchangeOutput.Refuse)) {
                 handling.accept(output);
             } else if (output instanceof ExchangeOutput.Deliver deliver) {
@@ -305,8 +305,8 @@ final class ExchangeNet {
         }
         int generation = generations.getOrDefault(pair, 0);
         ByteBuffer encoded = MessageCodec.encode(send.message(MessageFrame.class));
-        String way = from.id + " " + to.id + " " + send.lane() + " " + generation;
-        long arrival = after(way, 1 + random.nextInt(5));
+        String path = from.id + " " + to.id + " " + send.lane() + " " + generation;
+        long arrival = after(path, 1 + random.nextInt(5));
         events.add(new Event(arrival, number++, () -> {
             if (generation >= generations.getOrDefault(pair, 0)) {
                 to.handle(new ExchangeInput.Received(
@@ -316,9 +316,9 @@ final class ExchangeNet {
     }
 
     /** When something happens that takes so long, behind all that happened the same way. */
-    private long after(String way, long delay) {
-        long then = Math.max(now + delay, last.getOrDefault(way, 0L));
-        last.put(way, then);
+    private long after(String path, long delay) {
+        long then = Math.max(now + delay, last.getOrDefault(path, 0L));
+        last.put(path, then);
         return then;
     }
 
@@ -357,7 +357,7 @@ final class ExchangeNet {
     }
 
     /** The link is there again after {@link #breakFor}. */
-    void mendFor(Node notices, Node other) {
+    void restoreFor(Node notices, Node other) {
         links.add(key(notices.id, other.id));
         other.reachable = true;
         notices.handle(new ExchangeInput.Linked(other.id, other.incarnation));

@@ -64,13 +64,13 @@ class ExchangePropertyTests {
         net.run(5_000);
         calls.forEach((call, node) -> assertThat(node.outcome(call)).startsWith("ok "));
         for (Node node : nodes) {
-            Map<String, List<String>> heard = new HashMap<>();
+            Map<String, List<String>> received = new HashMap<>();
             for (String line : node.handled) {
                 String[] words = line.split(" ", 3);
-                heard.computeIfAbsent(node.id + " " + words[0] + " " + words[1], key -> new ArrayList<>())
+                received.computeIfAbsent(node.id + " " + words[0] + " " + words[1], key -> new ArrayList<>())
                         .add(words[2]);
             }
-            heard.forEach((conversation, texts) -> assertThat(texts).isEqualTo(said.get(conversation)));
+            received.forEach((conversation, texts) -> assertThat(texts).isEqualTo(said.get(conversation)));
         }
         assertThat(nodes.stream().mapToInt(node -> node.handled.size()).sum()).isEqualTo(sent);
     }

@@ -356,7 +356,7 @@ class ExchangeTests {
         net.link(a, b);
         b.slow.add("echo");
         String large = "x".repeat(900_000);
-        OutboundCall underWay = a.request(b, "echo", large);
+        OutboundCall inFlight = a.request(b, "echo", large);
         OutboundCall waiting = a.request(b, "echo", "y".repeat(900_000));
         net.run(100);
         net.unlink(a, b);
@@ -364,7 +364,7 @@ class ExchangeTests {
         b.incarnation = 2;
         net.link(a, b);
         net.run(100);
-        assertThat(a.outcome(underWay)).isEqualTo("UNREACHABLE");
+        assertThat(a.outcome(inFlight)).isEqualTo("UNREACHABLE");
         assertThat(a.outcome(waiting)).startsWith("ok y");
     }
 

@@ -123,7 +123,7 @@ class HostileExchangeTests {
     }
 
     @Test
-    void callerOfNobodyThatDoesNotTakeRefusalsIsNotHeardAndThenCutOff() {
+    void callerOfAnUnknownAddressThatDoesNotReadRefusalsIsIgnoredAndThenDisconnected() {
         a.full = true;
         int number = 0;
         while (a.outputs(ExchangeOutput.Violated.class).isEmpty()) {

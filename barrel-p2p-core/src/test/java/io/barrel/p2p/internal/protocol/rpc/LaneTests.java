@@ -75,12 +75,12 @@ class LaneTests {
                 .filter(address -> Conversation.lane(address, ExchangeNet.LANES) == lane)
                 .findFirst()
                 .orElseThrow();
-        a.room = 0;
+        a.capacity = 0;
         IntStream.range(0, 10).forEach(i -> a.request(b, "much", "" + i));
         a.request(b, other, "x");
 
         for (int i = 0; i < 3; i++) {
-            a.room = 1;
+            a.capacity = 1;
             a.handle(new ExchangeInput.Drained(b.id, lane));
         }
 

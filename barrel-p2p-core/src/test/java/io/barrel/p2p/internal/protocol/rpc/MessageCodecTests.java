@@ -104,8 +104,8 @@ class MessageCodecTests {
 
     @Test
     void frameHasAsManyMessagesAsAllowed() {
-        MessageFrame most = casts(Collections.nCopies(Batch.MAX_MESSAGES, ByteBuffer.allocate(1)));
-        assertThat(assertRoundTrips(most)).isEqualTo(most);
+        MessageFrame largest = casts(Collections.nCopies(Batch.MAX_MESSAGES, ByteBuffer.allocate(1)));
+        assertThat(assertRoundTrips(largest)).isEqualTo(largest);
         refuses(casts(Collections.nCopies(Batch.MAX_MESSAGES + 1, ByteBuffer.allocate(1))));
         refuses(casts(List.of()));
         refuses(casts(List.of(ByteBuffer.allocate(1))));
@@ -133,7 +133,7 @@ class MessageCodecTests {
     @Test
     void handlerErrorRoundTripsTruncated() {
         String error = "e".repeat(MessageCodec.MAX_ERROR);
-        for (String told : List.of(error, error + "more")) {
+        for (String text : List.of(error, error + "more")) {
             MessageFrame frame = new MessageFrame(
                     Kind.FAILURE,
                     false,
@@ -148,7 +148,7 @@ class MessageCodecTests {
                     "",
                     Map.of(),
                     ByteBuffer.allocate(0),
-                    told);
+                    text);
             assertThat(assertRoundTrips(frame).error()).isEqualTo(error);
         }
     }

@@ -33,7 +33,7 @@ class NestedExchangeTests {
      * @param sender who sends it: a node, or a handler by the number of its task
      * @param blocks whether the handler waits for the answers before it returns
      */
-    private record Task(int number, String sender, int node, boolean blocks, List<Task> asks) {
+    private record Task(int number, String sender, int node, boolean blocks, List<Task> requests) {
 
         /** What is handled in the order in which it was sent. */
         String order() {
@@ -45,8 +45,8 @@ class NestedExchangeTests {
     private static final class Asking {
 
         final Map<String, Task> tasks = new HashMap<>();
-        private final Map<Object, Deque<Delivery>> inTurn = new HashMap<>();
-        final Map<String, Integer> lastBegun = new HashMap<>();
+        private final Map<Object, Deque<Delivery>> orderedQueues = new HashMap<>();
+        final Map<String, Integer> lastStarted = new HashMap<>();
         private final Map<String, Task> atWork = new HashMap<>();
         final List<Node> nodes = new ArrayList<>();
         final ExchangeNet net;
@@ -71,18 +71,18 @@ class NestedExchangeTests {
         Task randomTask(SplittableRandom random, String sender, int depth) {
             Task task = task(sender, random.nextInt(nodes.size()), random.nextInt(4) > 0);
             for (int i = depth == 0 ? 0 : random.nextInt(4); i > 0; i--) {
-                task.asks().add(randomTask(random, "" + task.number(), depth - 1));
+                task.requests().add(randomTask(random, "" + task.number(), depth - 1));
             }
             return task;
         }
 
         /** A task whose handler asks the next of these nodes, and so on. */
-        Task way(String sender, int... way) {
-            Task first = task(sender, way[0], true);
+        Task path(String sender, int... path) {
+            Task first = task(sender, path[0], true);
             Task last = first;
-            for (int i = 1; i < way.length; i++) {
-                Task next = task("" + last.number(), way[i], true);
-                last.asks().add(next);
+            for (int i = 1; i < path.length; i++) {
+                Task next = task("" + last.number(), path[i], true);
+                last.requests().add(next);
                 last = next;
             }
             return first;
@@ -103,13 +103,13 @@ class NestedExchangeTests {
         private void take(Node node, ProtocolOutput output) {
             if (output instanceof ExchangeOutput.Deliver deliver) {
                 Deque<Delivery> queue =
-                        inTurn.computeIfAbsent(deliver.delivery().orderingKey(), conversation -> new ArrayDeque<>());
+                        orderedQueues.computeIfAbsent(deliver.delivery().orderingKey(), conversation -> new ArrayDeque<>());
                 queue.add(deliver.delivery());
                 if (queue.size() == 1) {
                     beginNext(node, queue);
                 }
-            } else if (output instanceof ExchangeOutput.DeliverBeside beside) {
-                work(node, beside.delivery(), () -> {});
+            } else if (output instanceof ExchangeOutput.DeliverOutOfOrder outOfOrder) {
+                work(node, outOfOrder.delivery(), () -> {});
             } else if (output instanceof ExchangeOutput.Refuse refuse) {
                 node.handle(new ExchangeInput.Failed(
                         refuse.delivery(), MessagingFailure.REMOTE_ERROR, refuse.detail(), refuse.error()));
@@ -140,7 +140,7 @@ class NestedExchangeTests {
             assertThat(atWork.put(task.order(), task))
                     .as("before %s", task.number())
                     .isNull();
-            assertThat(lastBegun.put(task.order(), task.number()))
+            assertThat(lastStarted.put(task.order(), task.number()))
                     .satisfiesAnyOf(
                             last -> assertThat(last).isNull(),
                             last -> assertThat(last).isLessThan(task.number()));
@@ -150,10 +150,10 @@ class NestedExchangeTests {
                 node.handle(new ExchangeInput.HandlerReturned(delivery));
                 then.run();
                 if (othersWait) {
-                    beginNext(node, Objects.requireNonNull(inTurn.get(delivery.orderingKey())));
+                    beginNext(node, Objects.requireNonNull(orderedQueues.get(delivery.orderingKey())));
                 }
             };
-            AtomicInteger open = new AtomicInteger(task.asks().size() + 1);
+            AtomicInteger open = new AtomicInteger(task.requests().size() + 1);
             Runnable answered = () -> {
                 if (open.decrementAndGet() == 0) {
                     node.handle(new ExchangeInput.Replied(
@@ -163,7 +163,7 @@ class NestedExchangeTests {
                     }
                 }
             };
-            task.asks().forEach(next -> send(node, next, delivery, answered));
+            task.requests().forEach(next -> send(node, next, delivery, answered));
             net.later(net.random.nextInt(3), () -> {
                 answered.run();
                 if (!task.blocks()) {
@@ -192,7 +192,7 @@ class NestedExchangeTests {
         }
         asking.net.run(60_000);
         calls.forEach((call, node) -> assertThat(node.outcome(call)).startsWith("ok "));
-        assertThat(asking.lastBegun).isNotEmpty();
+        assertThat(asking.lastStarted).isNotEmpty();
         nodes.forEach(node -> assertThat(node.exchange.pending()).isZero());
     }
 
@@ -202,7 +202,7 @@ class NestedExchangeTests {
         Asking asking = new Asking(1, 2);
         Task task = asking.task("n0", 1, true);
         for (int i = 0; i < 10_000; i++) {
-            task.asks().add(asking.way("" + task.number(), 0, 1));
+            task.requests().add(asking.path("" + task.number(), 0, 1));
         }
         OutboundCall call = asking.send(asking.nodes.get(0), task);
         asking.net.run(600_000);
@@ -213,17 +213,17 @@ class NestedExchangeTests {
     void callCycleIsReportedToItsHandlers() {
         Asking asking = new Asking(1, 2);
         List<Node> nodes = asking.nodes;
-        int[] way = new int[200];
-        for (int i = 0; i < way.length; i++) {
-            way[i] = (i + 1) % 2;
+        int[] path = new int[200];
+        for (int i = 0; i < path.length; i++) {
+            path[i] = (i + 1) % 2;
         }
-        OutboundCall call = asking.send(nodes.get(0), asking.way("n0", way));
+        OutboundCall call = asking.send(nodes.get(0), asking.path("n0", path));
         asking.net.run(10_000);
         assertThat(asking.nodes.get(0).outcome(call)).startsWith("ok ");
         assertThat(nodes.stream().flatMap(node -> node.outputs(ExchangeOutput.CallFailed.class).stream()))
                 .singleElement()
                 .satisfies(failed -> assertThat(failed.error()).isEqualTo(RemoteErrorException.ENDLESS));
-        assertThat(asking.lastBegun).hasSizeLessThan(50);
+        assertThat(asking.lastStarted).hasSizeLessThan(50);
     }
 
     /** Two handlers, one after the other, pass on what they get and do not wait: who gets it has it in order, though it asks somebody. */
@@ -233,8 +233,8 @@ class NestedExchangeTests {
         List<Task> passed = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             Task first = asking.task("n0", 1, false);
-            Task second = asking.way("handlers of n0's messages", 2, 0);
-            first.asks().add(second);
+            Task second = asking.path("handlers of n0's messages", 2, 0);
+            first.requests().add(second);
             passed.add(first);
         }
         List<OutboundCall> calls = passed.stream()
@@ -244,6 +244,6 @@ class NestedExchangeTests {
         assertThat(calls)
                 .allSatisfy(
                         call -> assertThat(asking.nodes.get(0).outcome(call)).startsWith("ok "));
-        assertThat(asking.lastBegun).containsKey("handlers of n0's messages to 2");
+        assertThat(asking.lastStarted).containsKey("handlers of n0's messages to 2");
     }
 }

@@ -47,7 +47,7 @@ final class ModelledPath {
      * @param speed in MB/s
      * @param longestWait the longest that a small message would have waited
      */
-    record Figures(double speed, long longestWait) {}
+    record Measurements(double speed, long longestWait) {}
 
     /**
      * A path with a stream that begins now.
@@ -86,7 +86,7 @@ final class ModelledPath {
     }
 
     /** Lets time pass. */
-    Figures run(long time) {
+    Measurements run(long time) {
         long end = now + time;
         long before = read;
         longestWait = 0;
@@ -97,7 +97,7 @@ final class ModelledPath {
             next.action().run();
         }
         now = end;
-        return new Figures((read - before) / (double) time, longestWait);
+        return new Measurements((read - before) / (double) time, longestWait);
     }
 
     private void after(long time, Runnable action) {
@@ -140,7 +140,7 @@ final class ModelledPath {
 
     private void arrive(ByteBuffer frame) {
         receiver.onFrame(StreamFrameCodec.decode(frame).orElseThrow(), now);
-        tell();
+        sendControlFrame();
         if (!reading) {
             reading = true;
             after(readingDelay, this::read);
@@ -152,10 +152,10 @@ final class ModelledPath {
         while (receiver.isReadable()) {
             read += receiver.read(now).stream().mapToInt(ByteBuffer::remaining).sum();
         }
-        tell();
+        sendControlFrame();
     }
 
-    private void tell() {
+    private void sendControlFrame() {
         ByteBuffer notice = receiver.nextControlFrame(now);
         if (notice != null) {
             after(delay, () -> {

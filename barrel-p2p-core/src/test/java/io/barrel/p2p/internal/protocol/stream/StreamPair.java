@@ -17,7 +17,7 @@ final class StreamPair {
     /** In microseconds, as {@link #now}. */
     static final long IDLE = 60_000_000;
 
-    static final long LIFE = 3_600_000_000L;
+    static final long INCARNATION = 3_600_000_000L;
     static final int BUDGET = 64 << 20;
 
     final BufferBudget budget = new BufferBudget(new MemoryBudget(2 * BUDGET, "full"));
@@ -82,7 +82,7 @@ final class StreamPair {
                     "test",
                     StreamState.INITIAL_WINDOW,
                     IDLE / 1_000,
-                    LIFE / 1_000);
+                    INCARNATION / 1_000);
             state = Objects.requireNonNull(StreamState.begin(parameters, budget, now));
         }
 

@@ -2,7 +2,7 @@ package io.barrel.p2p.internal.protocol.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.internal.protocol.stream.ModelledPath.Figures;
+import io.barrel.p2p.internal.protocol.stream.ModelledPath.Measurements;
 import java.util.SplittableRandom;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -24,14 +24,14 @@ class StreamPathTests {
         "36, 200, 100, 4000",
         "12, 5000, 100, 10000"
     })
-    void fullStreamHoldsUpMessagesLittleOnAShortPath(double speed, long roundTrip, long readingDelay, long most) {
+    void fullStreamHoldsUpMessagesLittleOnAShortPath(double speed, long roundTrip, long readingDelay, long max) {
         ModelledPath path = new ModelledPath(speed, roundTrip, readingDelay);
         path.run(800 * MILLI);
 
-        Figures figures = path.run(200 * MILLI);
+        Measurements measurements = path.run(200 * MILLI);
 
-        assertThat(figures.speed()).isGreaterThan(0.9 * speed);
-        assertThat(figures.longestWait()).isLessThan(most);
+        assertThat(measurements.speed()).isGreaterThan(0.9 * speed);
+        assertThat(measurements.longestWait()).isLessThan(max);
     }
 
     @ParameterizedTest(name = "{0} MB/s, {1} µs")
@@ -62,10 +62,10 @@ class StreamPathTests {
         path.become(after, 2_000);
         path.run(7_000 * MILLI);
 
-        Figures figures = path.run(500 * MILLI);
+        Measurements measurements = path.run(500 * MILLI);
 
-        assertThat(figures.speed()).isGreaterThan(0.8 * after);
-        assertThat(figures.longestWait()).isLessThan(10 * MILLI);
+        assertThat(measurements.speed()).isGreaterThan(0.8 * after);
+        assertThat(measurements.longestWait()).isLessThan(10 * MILLI);
     }
 
     /** 300 kB take 3 ms on this path. */

@@ -73,12 +73,12 @@ class StreamStateTests {
 
     @Test
     void windowGrowsWhileTheReaderWaitsForTheWriter() {
-        int most = 0;
+        int max = 0;
         for (int i = 0; i < 200; i++) {
             while (a.state.isWritable()) {
                 a.write(64 << 10);
             }
-            most = Math.max(most, a.send(Integer.MAX_VALUE));
+            max = Math.max(max, a.send(Integer.MAX_VALUE));
             pair.now += 20_000;
             a.passTo(b, Integer.MAX_VALUE);
             while (b.state.isReadable()) {
@@ -88,7 +88,7 @@ class StreamStateTests {
             b.passTo(a, Integer.MAX_VALUE);
         }
 
-        assertThat(most).isBetween(StreamReceiveBuffer.MAX_WINDOW / 2, StreamReceiveBuffer.MAX_WINDOW + (64 << 10));
+        assertThat(max).isBetween(StreamReceiveBuffer.MAX_WINDOW / 2, StreamReceiveBuffer.MAX_WINDOW + (64 << 10));
     }
 
     @Test
@@ -217,7 +217,7 @@ class StreamStateTests {
 
     @Test
     void streamEndsAfterItsLifetime() {
-        for (pair.now = 0; pair.now < StreamPair.LIFE; pair.now += StreamPair.IDLE / 2) {
+        for (pair.now = 0; pair.now < StreamPair.INCARNATION; pair.now += StreamPair.IDLE / 2) {
             a.write(1);
             a.state.tick(pair.now);
             assertThat(a.state.end()).isNull();

@@ -56,8 +56,8 @@ class ClockSetBackTests extends RosterFixture {
     @Test
     void nodeRefutesAccusations() {
         net.wallOffset = -HOUR;
-        MemberEntry said = localEntry().with(MemberStatus.SUSPECT, EPOCH - HOUR, A, SuspicionReason.LINK_LOST);
-        self.deliver(A, said);
+        MemberEntry accusation = localEntry().with(MemberStatus.SUSPECT, EPOCH - HOUR, A, SuspicionReason.LINK_LOST);
+        self.deliver(A, accusation);
         assertThat(localEntry().refutation()).isEqualTo(1);
         assertThat(self.status(self.id)).isEqualTo(MemberStatus.ALIVE);
     }

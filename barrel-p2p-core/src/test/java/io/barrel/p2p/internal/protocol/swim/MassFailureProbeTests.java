@@ -65,8 +65,8 @@ class MassFailureProbeTests extends RosterFixture {
         List<NodeId> first = dialled();
         first.forEach(member -> self.handle(new RosterInput.ProbeEnded(member, true)));
 
-        assertThat(self.outputs(RosterOutput.Met.class))
-                .extracting(met -> met.peer().node())
+        assertThat(self.outputs(RosterOutput.MemberReached.class))
+                .extracting(reached -> reached.peer().node())
                 .containsExactlyElementsOf(first);
         assertThat(self.outputs(RecordingEffects.Send.class))
                 .anyMatch(send -> send.to().equals(first.get(0)) && send.message() instanceof ReplicaMessage.Compare);

@@ -17,25 +17,25 @@ class RandomNodeSetTests {
     @Property(tries = 200)
     void holdsWhatASetHolds(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        RandomNodeSet roll = new RandomNodeSet();
+        RandomNodeSet set = new RandomNodeSet();
         Set<NodeId> model = new LinkedHashSet<>();
         for (int i = 0; i < 200; i++) {
             NodeId node = node("n" + random.nextInt(12));
             if (model.remove(node)) {
-                roll.remove(node);
+                set.remove(node);
             } else {
                 model.add(node);
-                roll.add(node);
+                set.add(node);
             }
             if (!model.isEmpty() && random.nextBoolean()) {
-                assertThat(model).contains(roll.pickRandom(random));
+                assertThat(model).contains(set.pickRandom(random));
             }
-            assertThat(roll.size()).isEqualTo(model.size());
-            assertThat(roll.isEmpty()).isEqualTo(model.isEmpty());
+            assertThat(set.size()).isEqualTo(model.size());
+            assertThat(set.isEmpty()).isEqualTo(model.isEmpty());
         }
         Set<NodeId> seen = new HashSet<>();
-        for (int i = 0; i < 1_000 && !roll.isEmpty(); i++) {
-            seen.add(roll.pickRandom(random));
+        for (int i = 0; i < 1_000 && !set.isEmpty(); i++) {
+            seen.add(set.pickRandom(random));
         }
         assertThat(seen).isEqualTo(model);
     }

@@ -47,7 +47,7 @@ class RefutationTests extends RosterFixture {
     }
 
     @Test
-    void refutationIsOneAboveTheGreatestHeard() {
+    void refutationIsOneAboveTheGreatestReceived() {
         MemberEntry forged = alleged(self.incarnation, 77);
         self.deliver(A, forged.with(MemberStatus.DEAD, EPOCH, A, SuspicionReason.LINK_LOST));
         assertThat(localEntry().incarnation()).isEqualTo(self.incarnation);
@@ -138,12 +138,12 @@ class RefutationTests extends RosterFixture {
         millis(1_000);
         net.pause(suspect, Duration.ofMinutes(1));
         millis(3 * RosterNet.KEEP_ALIVE - 1_000);
-        MemberEntry said = self.entry(suspect.id).with(MemberStatus.SUSPECT, EPOCH, A, SuspicionReason.LINK_LOST);
-        self.deliver(A, said);
+        MemberEntry accusation = self.entry(suspect.id).with(MemberStatus.SUSPECT, EPOCH, A, SuspicionReason.LINK_LOST);
+        self.deliver(A, accusation);
         assertThat(self.timers).containsKey(new RosterTimer.Vouch(suspect.id, A));
         millis(1_001);
         self.outputs.clear();
-        self.deliver(B, said.with(MemberStatus.SUSPECT, EPOCH, B, SuspicionReason.LINK_LOST));
+        self.deliver(B, accusation.with(MemberStatus.SUSPECT, EPOCH, B, SuspicionReason.LINK_LOST));
         assertThat(self.timers).doesNotContainKey(new RosterTimer.Vouch(suspect.id, B));
         millis(1_000);
         assertThat(self.vouches()).isEmpty();

@@ -116,9 +116,9 @@ class RosterLifecycleTests extends RosterFixture {
     @Test
     void rejoinSupersedesEntriesWrittenMeanwhile() {
         self.handle(new RosterInput.Leave());
-        MemberEntry said = RosterNet.alive("self", self.incarnation, 7)
+        MemberEntry announced = RosterNet.alive("self", self.incarnation, 7)
                 .with(MemberStatus.DEAD, EPOCH, A, SuspicionReason.LINK_LOST);
-        self.handle(new RosterInput.Received(NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(said)))));
+        self.handle(new RosterInput.Received(NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(announced)))));
         self.outputs.clear();
         self.handle(new RosterInput.Start());
         assertThat(localEntry().refutation()).isEqualTo(8);
@@ -156,9 +156,9 @@ class RosterLifecycleTests extends RosterFixture {
     @Test
     void entryThatOthersHoldIsNotBroadcastAtTheStart() {
         Node late = net.add("late");
-        RosterSelf said =
+        RosterSelf announced =
                 new RosterSelf(late.id, late.incarnation, RosterNet.address("late"), Map.of("name", "late"), null);
-        late.roster.install(RosterReplica.entries(List.of(said), EPOCH + net.now));
+        late.roster.install(RosterReplica.entries(List.of(announced), EPOCH + net.now));
         late.handle(new RosterInput.Start());
         late.handle(new RosterInput.NeighborUp(NEIGHBOUR));
         assertThat(late.broadcastEntries()).isEmpty();
@@ -268,18 +268,18 @@ class RosterLifecycleTests extends RosterFixture {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void updatesInAnyOrderConverge(long seed) {
-        List<MemberEntry> news = new ArrayList<>();
+        List<MemberEntry> updates = new ArrayList<>();
         for (int member = 0; member < 5; member++) {
-            for (int life = 0; life < 3; life++) {
-                MemberEntry entry = RosterNet.alive("m" + member, INCARNATION + life, life);
-                news.add(entry);
-                news.add(entry.with(MemberStatus.LEFT, EPOCH, null, null));
+            for (int incarnation = 0; incarnation < 3; incarnation++) {
+                MemberEntry entry = RosterNet.alive("m" + member, INCARNATION + incarnation, incarnation);
+                updates.add(entry);
+                updates.add(entry.with(MemberStatus.LEFT, EPOCH, null, null));
             }
         }
         Node other = net.start("other");
         other.handle(new RosterInput.NeighborUp(NEIGHBOUR));
-        deliverShuffled(self, news, seed);
-        deliverShuffled(other, news, seed + 1_000);
+        deliverShuffled(self, updates, seed);
+        deliverShuffled(other, updates, seed + 1_000);
         for (int member = 0; member < 5; member++) {
             NodeId id = node("m" + member);
             assertThat(self.entry(id))
@@ -289,9 +289,9 @@ class RosterLifecycleTests extends RosterFixture {
         }
     }
 
-    private static void deliverShuffled(Node node, List<MemberEntry> news, long seed) {
-        List<MemberEntry> shuffled = new ArrayList<>(news);
-        shuffled.addAll(news);
+    private static void deliverShuffled(Node node, List<MemberEntry> updates, long seed) {
+        List<MemberEntry> shuffled = new ArrayList<>(updates);
+        shuffled.addAll(updates);
         Collections.shuffle(shuffled, new Random(seed));
         shuffled.forEach(entry -> node.deliver(entry.node(), entry));
     }
@@ -313,15 +313,15 @@ class RosterLifecycleTests extends RosterFixture {
         }
         boolean there = false;
         boolean suspected = false;
-        long life = 0;
+        long incarnation = 0;
         for (P2pEvent event : events()) {
             if (event instanceof MemberUp up) {
-                assertThat(!there || suspected || up.incarnation() > life)
+                assertThat(!there || suspected || up.incarnation() > incarnation)
                         .as("%s", event)
                         .isTrue();
                 there = true;
                 suspected = false;
-                life = up.incarnation();
+                incarnation = up.incarnation();
             } else if (event instanceof MemberSuspected) {
                 assertThat(there && !suspected).as("%s", event).isTrue();
                 suspected = true;

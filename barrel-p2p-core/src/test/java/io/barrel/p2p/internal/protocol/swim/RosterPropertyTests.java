@@ -43,11 +43,11 @@ class RosterPropertyTests {
     private static final List<MemberStatus> STATUSES = List.of(MemberStatus.values());
     private static final List<SuspicionReason> REASONS = List.of(SuspicionReason.values());
 
-    private record Story(boolean there, boolean suspected, long life) {}
+    private record MemberHistory(boolean present, boolean suspected, long incarnation) {}
 
     /** Broadcasts, syncs, links, probes, pauses, departures and silence: then 90 s without faults. */
     @Property(tries = 300)
-    void eventsTellOneIncarnationAfterTheOtherAndEverySuspicionIsDecided(@ForAll long seed) {
+    void eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RosterNet net = new RosterNet(seed, RosterFixture.NO_PROBES);
         Node self = net.start("self");
@@ -69,9 +69,9 @@ class RosterPropertyTests {
     @Example
     void seedsThatFoundSomething() {
         for (long seed : new long[] {-1660, -1029, -783, 2075, 200535, -5068030812000468708L}) {
-            eventsTellOneIncarnationAfterTheOtherAndEverySuspicionIsDecided(seed);
+            eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(seed);
         }
-        sameNewsInAnyOrderGiveTheSameRoster(-9525777);
+        sameUpdatesInAnyOrderGiveTheSameRoster(-9525777);
     }
 
     private static void step(SplittableRandom random, Node self) {
@@ -133,16 +133,16 @@ class RosterPropertyTests {
     }
 
     private static void check(Node self) {
-        Map<NodeId, Story> stories = new HashMap<>();
-        self.events(P2pEvent.class).forEach(event -> follow(stories, event));
+        Map<NodeId, MemberHistory> histories = new HashMap<>();
+        self.events(P2pEvent.class).forEach(event -> follow(histories, event));
         Roster roster = self.roster.view();
         Set<NodeId> dead = new HashSet<>();
         for (Member member : roster.members()) {
-            Story story = stories.getOrDefault(member.node(), new Story(false, false, 0));
+            MemberHistory history = histories.getOrDefault(member.node(), new MemberHistory(false, false, 0));
             if (!member.node().equals(self.id)) {
                 assertThat(member.status()).as("%s", member).isNotEqualTo(MemberStatus.SUSPECT);
-                assertThat(story.there).as("%s", member).isEqualTo(member.status() == MemberStatus.ALIVE);
-                assertThat(!story.there || story.life == member.incarnation())
+                assertThat(history.present).as("%s", member).isEqualTo(member.status() == MemberStatus.ALIVE);
+                assertThat(!history.present || history.incarnation == member.incarnation())
                         .as("%s", member)
                         .isTrue();
             }
@@ -162,26 +162,26 @@ class RosterPropertyTests {
         assertThat(keep).isEqualTo(!dead.isEmpty());
     }
 
-    private static void follow(Map<NodeId, Story> stories, P2pEvent event) {
+    private static void follow(Map<NodeId, MemberHistory> histories, P2pEvent event) {
         if (event instanceof MemberUp up) {
-            Story before = stories.getOrDefault(up.node(), new Story(false, false, 0));
-            assertThat(!before.there || before.suspected || up.incarnation() > before.life)
+            MemberHistory before = histories.getOrDefault(up.node(), new MemberHistory(false, false, 0));
+            assertThat(!before.present || before.suspected || up.incarnation() > before.incarnation)
                     .as("%s after %s", event, before)
                     .isTrue();
-            stories.put(up.node(), new Story(true, false, up.incarnation()));
+            histories.put(up.node(), new MemberHistory(true, false, up.incarnation()));
         } else if (event instanceof MemberSuspected suspected) {
-            Story before = stories.getOrDefault(suspected.node(), new Story(false, false, 0));
-            assertThat(before.there && !before.suspected)
+            MemberHistory before = histories.getOrDefault(suspected.node(), new MemberHistory(false, false, 0));
+            assertThat(before.present && !before.suspected)
                     .as("%s after %s", event, before)
                     .isTrue();
             assertThat(suspected.accuser()).isNotEqualTo(suspected.node());
-            stories.put(suspected.node(), new Story(true, true, suspected.incarnation()));
+            histories.put(suspected.node(), new MemberHistory(true, true, suspected.incarnation()));
         } else if (event instanceof MemberDown down) {
-            Story before = stories.getOrDefault(down.node(), new Story(false, false, 0));
-            assertThat(before.there).as("%s after %s", event, before).isTrue();
+            MemberHistory before = histories.getOrDefault(down.node(), new MemberHistory(false, false, 0));
+            assertThat(before.present).as("%s after %s", event, before).isTrue();
             assertThat(down.accuser() == null).isEqualTo(down.left());
             assertThat(down.reason() == null).isEqualTo(down.left());
-            stories.put(down.node(), new Story(false, false, down.incarnation()));
+            histories.put(down.node(), new MemberHistory(false, false, down.incarnation()));
         }
     }
 
@@ -199,17 +199,17 @@ class RosterPropertyTests {
 
     /** Accusations, verdicts, objections and departures, to each of two in another order; then they sync. */
     @Property(tries = 150)
-    void sameNewsInAnyOrderGiveTheSameRoster(@ForAll long seed) {
+    void sameUpdatesInAnyOrderGiveTheSameRoster(@ForAll long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RosterNet net = new RosterNet(seed, RosterFixture.NO_PROBES);
         Node one = net.start("one");
         Node other = net.start("other");
-        List<MemberEntry> news = new ArrayList<>();
+        List<MemberEntry> updates = new ArrayList<>();
         for (int i = 0; i < 40; i++) {
-            news.add(entry(random, OTHERS));
+            updates.add(entry(random, OTHERS));
         }
-        deliverShuffled(net, one, news, seed);
-        deliverShuffled(net, other, news, seed + 1);
+        deliverShuffled(net, one, updates, seed);
+        deliverShuffled(net, other, updates, seed + 1);
         net.link(one, other);
         net.run(Duration.ofMinutes(3));
 
@@ -220,8 +220,8 @@ class RosterPropertyTests {
         }
     }
 
-    private static void deliverShuffled(RosterNet net, Node node, List<MemberEntry> news, long seed) {
-        List<MemberEntry> shuffled = new ArrayList<>(news);
+    private static void deliverShuffled(RosterNet net, Node node, List<MemberEntry> updates, long seed) {
+        List<MemberEntry> shuffled = new ArrayList<>(updates);
         Collections.shuffle(shuffled, new Random(seed));
         node.handle(new RosterInput.NeighborUp(NEIGHBOUR));
         for (MemberEntry entry : shuffled) {

@@ -39,7 +39,7 @@ class RosterReplicaFuzzTests {
 
     private final RosterNet net = new RosterNet(42);
     private final Node self = net.start("self");
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private boolean running = true;
 
     /** One object of the class gets every input: the state of one run is in another. */
@@ -83,33 +83,33 @@ class RosterReplicaFuzzTests {
                 }
             }
             case 6 ->
-                said(new RosterBroadcast.Vouch(random.any(NODES), incarnation(random), random.nextInt(3), peer))
+                roundTrip(new RosterBroadcast.Vouch(random.any(NODES), incarnation(random), random.nextInt(3), peer))
                         .ifPresent(vouch -> self.deliver(peer, vouch));
             case 7, 8, 9 ->
-                said(new RosterBroadcast.Delta(List.of(entry(random), entry(random))))
+                roundTrip(new RosterBroadcast.Delta(List.of(entry(random), entry(random))))
                         .ifPresent(delta -> self.deliver(random.any(NODES), delta));
             default ->
                 self.handle(new RosterInput.Received(
                         peer,
-                        DecoderContract.decoded(() -> hostile.message(asked))
-                                .flatMap(said -> said)
-                                .orElse(asked)));
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
+                                .flatMap(decoded -> decoded)
+                                .orElse(lastSent)));
         }
     }
 
-    private static Optional<RosterBroadcast> said(RosterBroadcast broadcast) {
+    private static Optional<RosterBroadcast> roundTrip(RosterBroadcast broadcast) {
         return DecoderContract.decoded(() -> RosterCodec.decode(RosterCodec.encode(broadcast)))
-                .flatMap(said -> said);
+                .flatMap(decoded -> decoded);
     }
 
     private void check() {
         for (ProtocolOutput output : self.outputs) {
             if (output instanceof RecordingEffects.Send send) {
-                asked = send.message(ReplicaMessage.class);
-                ReplicaFrame frame = new ReplicaFrame("r", asked);
+                lastSent = send.message(ReplicaMessage.class);
+                ReplicaFrame frame = new ReplicaFrame("r", lastSent);
                 assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
             } else if (output instanceof RosterOutput.Broadcast broadcast) {
-                assertThat(said(broadcast.broadcast())).contains(broadcast.broadcast());
+                assertThat(roundTrip(broadcast.broadcast())).contains(broadcast.broadcast());
             } else if (output instanceof RosterOutput.Probe probe) {
                 assertThat(probe.peer().node()).isNotEqualTo(self.id);
             }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** What the policies' answers, failures and silence come to; time is moved by hand. */
 class AdmissionControllerTests {
 
-    private static final long PATIENCE = 5_000;
+    private static final long AWAIT_TIMEOUT = 5_000;
     private static final Candidate CANDIDATE = new Candidate(
             NodeId.of("orders@b"),
             PublicKey.of(new byte[32]),
@@ -41,7 +41,7 @@ class AdmissionControllerTests {
     private final ManualLoop loop = new ManualLoop();
     private final ThreadPoolExecutor executor =
             new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(1));
-    private final List<Optional<AuthFailure>> answers = new CopyOnWriteArrayList<>();
+    private final List<Optional<AuthFailure>> results = new CopyOnWriteArrayList<>();
     private final CountDownLatch never = new CountDownLatch(1);
 
     @AfterEach
@@ -51,47 +51,47 @@ class AdmissionControllerTests {
 
     @Test
     void withoutPoliciesEverybodyIsAdmittedAtOnceAndNoThreadIsStarted() {
-        ask();
+        evaluate();
 
-        assertThat(answers).containsExactly(Optional.empty());
+        assertThat(results).containsExactly(Optional.empty());
         assertThat(executor.getPoolSize()).isZero();
     }
 
     @Test
     void policiesAreAskedInOrderOffTheLoopUntilOneRefuses() {
-        List<String> asked = new CopyOnWriteArrayList<>();
+        List<String> called = new CopyOnWriteArrayList<>();
         Thread caller = Thread.currentThread();
-        AdmissionPolicy first = candidate -> asked.add("first of " + candidate.node()) && onOther(caller);
-        AdmissionPolicy second = candidate -> !asked.add("second");
-        AdmissionPolicy third = candidate -> asked.add("third");
+        AdmissionPolicy first = candidate -> called.add("first of " + candidate.node()) && onOther(caller);
+        AdmissionPolicy second = candidate -> !called.add("second");
+        AdmissionPolicy third = candidate -> called.add("third");
 
-        ask(first, second, third);
+        evaluate(first, second, third);
 
-        awaitAnswer(AuthFailure.REJECTED);
-        assertThat(asked).containsExactly("first of orders@b", "second");
+        awaitResult(AuthFailure.REJECTED);
+        assertThat(called).containsExactly("first of orders@b", "second");
     }
 
     @Test
     void peerIsAdmittedOnceAllPoliciesDo() {
-        ask(candidate -> candidate.equals(CANDIDATE), candidate -> true);
+        evaluate(candidate -> candidate.equals(CANDIDATE), candidate -> true);
 
-        awaitAnswer(null);
-        loop.advance(PATIENCE);
-        assertThat(answers).hasSize(1);
+        awaitResult(null);
+        loop.advance(AWAIT_TIMEOUT);
+        assertThat(results).hasSize(1);
     }
 
     @Test
     void policyThatThrowsRefuses() {
         try (LogCapture logged = new LogCapture("io.barrel.p2p.access.Admissions")) {
-            ask(candidate -> {
+            evaluate(candidate -> {
                 throw new IllegalStateException("no database");
             });
-            awaitAnswer(AuthFailure.REJECTED);
-            answers.clear();
-            ask(candidate -> {
+            awaitResult(AuthFailure.REJECTED);
+            results.clear();
+            evaluate(candidate -> {
                 throw new LinkageError("no class");
             });
-            awaitAnswer(AuthFailure.REJECTED);
+            awaitResult(AuthFailure.REJECTED);
 
             assertThat(logged.messages(Level.ERROR))
                     .hasSize(2)
@@ -101,21 +101,21 @@ class AdmissionControllerTests {
 
     @Test
     void policyThatThrowsBecauseTheNodeStopsIsNoError() {
-        CountDownLatch asked = new CountDownLatch(1);
+        CountDownLatch called = new CountDownLatch(1);
         try (LogCapture logged = new LogCapture("io.barrel.p2p.access.Admissions")) {
-            ask(candidate -> {
-                asked.countDown();
+            evaluate(candidate -> {
+                called.countDown();
                 try {
                     return never.await(1, TimeUnit.HOURS);
                 } catch (InterruptedException e) {
                     throw new IllegalStateException(e);
                 }
             });
-            await().until(() -> asked.getCount() == 0);
+            await().until(() -> called.getCount() == 0);
 
             executor.shutdownNow();
 
-            awaitAnswer(AuthFailure.REJECTED);
+            awaitResult(AuthFailure.REJECTED);
             assertThat(logged.messages(Level.ERROR)).isEmpty();
         }
     }
@@ -123,9 +123,9 @@ class AdmissionControllerTests {
     @Test
     void silentPolicyRefusesWhenItsTimeIsUpAndIsInterrupted() {
         AtomicBoolean interrupted = new AtomicBoolean();
-        CountDownLatch asked = new CountDownLatch(1);
-        ask(candidate -> {
-            asked.countDown();
+        CountDownLatch called = new CountDownLatch(1);
+        evaluate(candidate -> {
+            called.countDown();
             try {
                 never.await();
             } catch (InterruptedException e) {
@@ -133,17 +133,17 @@ class AdmissionControllerTests {
             }
             return true;
         });
-        await().until(() -> asked.getCount() == 0);
+        await().until(() -> called.getCount() == 0);
 
-        loop.advance(PATIENCE - 1);
-        assertThat(answers).isEmpty();
+        loop.advance(AWAIT_TIMEOUT - 1);
+        assertThat(results).isEmpty();
         loop.advance(1);
 
-        assertThat(answers).containsExactly(Optional.of(AuthFailure.REJECTED));
+        assertThat(results).containsExactly(Optional.of(AuthFailure.REJECTED));
         await().untilTrue(interrupted);
         await().until(() -> executor.getActiveCount() == 0);
         loop.advance(1);
-        assertThat(answers).as("the late answer counts for nothing").hasSize(1);
+        assertThat(results).as("the late answer counts for nothing").hasSize(1);
     }
 
     @Test
@@ -156,30 +156,30 @@ class AdmissionControllerTests {
             }
             return true;
         };
-        ask(silent);
-        ask(silent);
-        assertThat(answers).isEmpty();
+        evaluate(silent);
+        evaluate(silent);
+        assertThat(results).isEmpty();
 
-        ask(silent);
+        evaluate(silent);
 
-        assertThat(answers).containsExactly(Optional.of(AuthFailure.REJECTED));
-        loop.advance(PATIENCE);
-        assertThat(answers).hasSize(3).containsOnly(Optional.of(AuthFailure.REJECTED));
+        assertThat(results).containsExactly(Optional.of(AuthFailure.REJECTED));
+        loop.advance(AWAIT_TIMEOUT);
+        assertThat(results).hasSize(3).containsOnly(Optional.of(AuthFailure.REJECTED));
     }
 
     private static boolean onOther(Thread caller) {
         return Thread.currentThread() != caller;
     }
 
-    private void ask(AdmissionPolicy... policies) {
-        new AdmissionController(List.of(policies), PATIENCE, loop, executor)
-                .evaluate(CANDIDATE, refusal -> answers.add(Optional.ofNullable(refusal)));
+    private void evaluate(AdmissionPolicy... policies) {
+        new AdmissionController(List.of(policies), AWAIT_TIMEOUT, loop, executor)
+                .evaluate(CANDIDATE, refusal -> results.add(Optional.ofNullable(refusal)));
     }
 
-    private void awaitAnswer(@Nullable AuthFailure expected) {
+    private void awaitResult(@Nullable AuthFailure expected) {
         await().untilAsserted(() -> {
             loop.advance(0);
-            assertThat(answers).containsExactly(Optional.ofNullable(expected));
+            assertThat(results).containsExactly(Optional.ofNullable(expected));
         });
     }
 }

@@ -76,16 +76,16 @@ class CertificateManagerTests {
     }
 
     private CertificateManager start(TlsConfig config, NodeKeys keys) {
-        CertificateManager upkeep = new CertificateManager(
+        CertificateManager manager = new CertificateManager(
                 config,
                 keys,
                 transport,
                 clock,
                 Runnable::run,
                 new CertificateManager.Ports(() -> renewals++, () -> rotate(keys), events::add));
-        upkeep.start();
+        manager.start();
         loop.advance(0);
-        return upkeep;
+        return manager;
     }
 
     private void rotate(NodeKeys keys) {
@@ -111,14 +111,14 @@ class CertificateManagerTests {
     @Test
     void changedCertificateIsPresentedAndLinksAreRenewed() {
         NodeKeys keys = keys(null);
-        CertificateManager upkeep = start(TlsConfig.DEFAULT, keys);
-        assertThat(transport.shown).isEmpty();
+        CertificateManager manager = start(TlsConfig.DEFAULT, keys);
+        assertThat(transport.presented).isEmpty();
 
         keys.rotateCertificate();
-        upkeep.onChanged();
+        manager.onChanged();
         loop.advance(0);
 
-        assertThat(transport.shown).containsExactly(keys.certificate().x509());
+        assertThat(transport.presented).containsExactly(keys.certificate().x509());
         assertThat(renewals).isEqualTo(1);
     }
 
@@ -196,7 +196,7 @@ class CertificateManagerTests {
         NodeKeys keys = keys(source);
         NodeCertificate early = ending(Duration.ofDays(91));
         source.offer(early);
-        CertificateManager upkeep = start(new TlsConfig(null, source), keys);
+        CertificateManager manager = start(new TlsConfig(null, source), keys);
         assertThat(keys.certificate()).as("came before the node listened").isSameAs(early);
 
         NodeCertificate next = ending(Duration.ofDays(92));
@@ -204,14 +204,14 @@ class CertificateManagerTests {
         source.offer(next);
         loop.advance(0);
         assertThat(keys.certificate()).isSameAs(next);
-        assertThat(transport.shown).containsExactly(early.x509(), next.x509());
+        assertThat(transport.presented).containsExactly(early.x509(), next.x509());
         assertThat(renewals).isEqualTo(2);
         assertThat(events)
                 .containsExactly(
                         new KeyRotated(KeyRotated.Kind.CERTIFICATE, early.fingerprint()),
                         new KeyRotated(KeyRotated.Kind.CERTIFICATE, next.fingerprint()));
 
-        upkeep.stop();
+        manager.stop();
         source.offer(ending(Duration.ofDays(93)));
         assertThat(keys.certificate()).isSameAs(next);
         assertThat(data.resolve("quic")).doesNotExist();
@@ -292,7 +292,7 @@ class CertificateManagerTests {
     /** Remembers the certificates. */
     private final class FakeTransport implements Transport {
 
-        private final List<X509Certificate> shown = new ArrayList<>();
+        private final List<X509Certificate> presented = new ArrayList<>();
         private boolean refuses;
 
         @Override
@@ -320,7 +320,7 @@ class CertificateManagerTests {
             if (refuses) {
                 throw new IllegalArgumentException("no");
             }
-            shown.add(certificate);
+            presented.add(certificate);
         }
 
         @Override

@@ -44,15 +44,15 @@ class NodeAuthenticatorTests {
         thread.setUncaughtExceptionHandler((failed, failure) -> uncaught.add(failure));
         return thread;
     });
-    private final List<Candidate> asked = new CopyOnWriteArrayList<>();
-    private final List<Optional<AuthFailure>> answers = new CopyOnWriteArrayList<>();
+    private final List<Candidate> candidates = new CopyOnWriteArrayList<>();
+    private final List<Optional<AuthFailure>> results = new CopyOnWriteArrayList<>();
     private FileTrustStore trust;
     private NodeAuthenticator authenticator;
 
     @BeforeEach
     void make(@TempDir Path directory) {
         trust = FileTrustStore.open(directory.resolve("trusted"), 1, Clock.systemUTC());
-        AdmissionController admissions = new AdmissionController(List.of(asked::add), 5_000, loop, executor);
+        AdmissionController admissions = new AdmissionController(List.of(candidates::add), 5_000, loop, executor);
         authenticator = new NodeAuthenticator(
                 (connection, outputs) -> {
                     throw new AssertionError("no handshake is made here");
@@ -76,19 +76,19 @@ class NodeAuthenticatorTests {
     void staleIncarnationIsRefusedAtOnceAndNoPolicyIsAsked() {
         admit(peer(LINKED - 1), true);
 
-        assertThat(answers).containsExactly(Optional.of(AuthFailure.STALE_INCARNATION));
-        assertThat(asked).isEmpty();
+        assertThat(results).containsExactly(Optional.of(AuthFailure.STALE_INCARNATION));
+        assertThat(candidates).isEmpty();
     }
 
     @Test
-    void policyIsAskedAboutWhatThePeerProvedAndSaid() {
+    void policyIsCalledWithWhatThePeerProvedAndClaimed() {
         admit(peer(LINKED), false);
 
         await().untilAsserted(() -> {
             loop.advance(0);
-            assertThat(answers).containsExactly(Optional.empty());
+            assertThat(results).containsExactly(Optional.empty());
         });
-        assertThat(asked)
+        assertThat(candidates)
                 .containsExactly(new Candidate(
                         NodeId.of("orders@b"),
                         PublicKey.of(new byte[32]),
@@ -104,17 +104,17 @@ class NodeAuthenticatorTests {
         NodeId node = NodeId.of("orders@b");
         authenticator.storePin(
                 PinChange.firstUse(node, PublicKey.of(new byte[32])),
-                refusal -> answers.add(Optional.ofNullable(refusal)));
+                refusal -> results.add(Optional.ofNullable(refusal)));
         executor.shutdown();
 
         assertThat(executor.awaitTermination(20, TimeUnit.SECONDS)).isTrue();
         assertThat(uncaught).isEmpty();
         assertThat(trust.find(node)).isPresent();
-        assertThat(answers).isEmpty();
+        assertThat(results).isEmpty();
     }
 
     private void admit(AuthenticatedPeer peer, boolean incoming) {
-        authenticator.admit(peer, incoming, refusal -> answers.add(Optional.ofNullable(refusal)));
+        authenticator.admit(peer, incoming, refusal -> results.add(Optional.ofNullable(refusal)));
     }
 
     private static AuthenticatedPeer peer(long incarnation) {

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MapCommand;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
@@ -32,7 +32,7 @@ class CommandQueueTests {
     private final ManualLoop loop = new ManualLoop();
     private final NodeMemory memory = new NodeMemory(16 << 20);
     private final ManualExecutor threads = new ManualExecutor();
-    private final List<StateCommand> told = new ArrayList<>();
+    private final List<StateCommand> submitted = new ArrayList<>();
     private final List<Integer> inputs = new ArrayList<>();
     private final LoopCallQueue requests = new LoopCallQueue(loop, new CompletionBatcher(threads, loop));
     private final CommandQueue commands = new CommandQueue(NodeId.of("a@test"), loop, requests, this::handle, memory);
@@ -42,10 +42,10 @@ class CommandQueueTests {
 
     private void handle(NodeInput input) {
         List<StateCommand> next = ((NodeInput.Execute) input).commands();
-        told.addAll(next);
+        submitted.addAll(next);
         inputs.add(next.size());
         loop.pass(slowness);
-        next.forEach(command -> commands.onResult(new PartOutput.Answered(command, CommandResult.DONE)));
+        next.forEach(command -> commands.onResult(new StateOutput.CommandCompleted(command, CommandResult.DONE)));
     }
 
     private List<StateCommand> many() {
@@ -54,35 +54,35 @@ class CommandQueueTests {
                 .toList();
     }
 
-    private List<CompletableFuture<CommandResult>> tell(List<StateCommand> all) {
+    private List<CompletableFuture<CommandResult>> submitAll(List<StateCommand> all) {
         return all.stream().map(commands::submit).toList();
     }
 
     @Test
     void burstYieldsTheLoopAndCompletesInOrder() {
         List<StateCommand> all = many();
-        List<CompletableFuture<CommandResult>> answers = tell(all);
+        List<CompletableFuture<CommandResult>> results = submitAll(all);
         List<Integer> before = new ArrayList<>();
-        loop.execute(() -> before.add(told.size()));
+        loop.execute(() -> before.add(submitted.size()));
         loop.advance(0);
         threads.runAll();
 
         assertThat(before).containsExactly(CommandQueue.MAX_BATCH);
-        assertThat(told).isEqualTo(all);
+        assertThat(submitted).isEqualTo(all);
         assertThat(inputs).hasSize(CommandQueue.MAX_BATCH + 9).endsWith(CommandQueue.MAX_BATCH);
-        assertThat(answers).allSatisfy(answer -> assertThat(answer).isCompletedWithValue(CommandResult.DONE));
+        assertThat(results).allSatisfy(answer -> assertThat(answer).isCompletedWithValue(CommandResult.DONE));
     }
 
     @Test
     void batchesShrinkWhileTheyAreSlow() {
         slowness = 2;
-        tell(many());
+        submitAll(many());
         loop.advance(1_000);
         assertThat(inputs).containsSequence(16, 8, 4, 4);
 
         inputs.clear();
         slowness = 0;
-        tell(many());
+        submitAll(many());
         loop.advance(0);
         assertThat(inputs).containsSequence(4, 5, 6).contains(CommandQueue.MAX_BATCH);
     }
@@ -90,23 +90,23 @@ class CommandQueueTests {
     @Test
     void otherTasksDoNotWaitForAllOfManySlowOnes() {
         slowness = 2;
-        tell(many());
+        submitAll(many());
         List<Integer> before = new ArrayList<>();
-        requests.post(() -> before.add(told.size()));
+        requests.post(() -> before.add(submitted.size()));
 
         loop.advance(10_000);
 
         assertThat(before).containsExactly(CommandQueue.MAX_BATCH);
-        assertThat(told).hasSize(MANY);
+        assertThat(submitted).hasSize(MANY);
     }
 
     @Test
     void fewAreAppliedAtOnceInEachIteration() {
-        for (int turn = 0; turn < 3; turn++) {
-            List<CompletableFuture<CommandResult>> answers = tell(many().subList(0, CommandQueue.MAX_BATCH));
+        for (int round = 0; round < 3; round++) {
+            List<CompletableFuture<CommandResult>> results = submitAll(many().subList(0, CommandQueue.MAX_BATCH));
             loop.advance(0);
             threads.runAll();
-            assertThat(answers).allMatch(CompletableFuture::isDone);
+            assertThat(results).allMatch(CompletableFuture::isDone);
         }
         assertThat(inputs).hasSize(3 * CommandQueue.MAX_BATCH).containsOnly(1);
     }
@@ -132,10 +132,10 @@ class CommandQueueTests {
 
     @Test
     void whatWaitsTakesAQuarterOfTheMemoryAndTheRefusalNamesTheProperty() {
-        List<CompletableFuture<CommandResult>> answers =
+        List<CompletableFuture<CommandResult>> results =
                 IntStream.range(0, 100).mapToObj(this::put).toList();
 
-        assertThat(answers.stream().filter(CompletableFuture::isDone))
+        assertThat(results.stream().filter(CompletableFuture::isDone))
                 .hasSize(100 - (4 << 20) / (VALUE + NodeMemory.MESSAGE_OVERHEAD_BYTES))
                 .allSatisfy(answer -> assertThat(answer)
                         .failsWithin(Duration.ZERO)
@@ -155,15 +155,15 @@ class CommandQueueTests {
 
     @Test
     void allAreAppliedBeforeTheNodeLeaves() {
-        List<CompletableFuture<CommandResult>> answers = tell(many());
+        List<CompletableFuture<CommandResult>> results = submitAll(many());
         List<Integer> before = new ArrayList<>();
         loop.execute(() -> {
             commands.flush();
-            before.add(told.size());
+            before.add(submitted.size());
         });
         loop.advance(0);
         threads.runAll();
         assertThat(before).containsExactly(MANY);
-        assertThat(answers).allMatch(CompletableFuture::isDone);
+        assertThat(results).allMatch(CompletableFuture::isDone);
     }
 }

@@ -55,11 +55,11 @@ class MembershipEventLogTests {
 
     @Test
     void membersThatComeAndGoHaveALineEach() {
-        tell(new MemberUp(B, 1));
-        tell(new MemberDown(B, 1, true, null, null));
-        tell(new MemberUp(B, 2));
+        publish(new MemberUp(B, 1));
+        publish(new MemberDown(B, 1, true, null, null));
+        publish(new MemberUp(B, 2));
         alive = 1;
-        tell(new MemberDown(B, 2, false, C, SuspicionReason.LINK_LOST));
+        publish(new MemberDown(B, 2, false, C, SuspicionReason.LINK_LOST));
 
         assertThat(info())
                 .containsExactly(
@@ -71,27 +71,27 @@ class MembershipEventLogTests {
 
     @Test
     void memberThatRestartsWithinASecondHasOneLine() {
-        tell(new MemberUp(B, 1));
-        tell(new MemberDown(B, 1, true, null, null), new MemberUp(B, 2));
+        publish(new MemberUp(B, 1));
+        publish(new MemberDown(B, 1, true, null, null), new MemberUp(B, 2));
 
         assertThat(info()).containsExactly("b@test joined: 3 members", "b@test came back: 3 members");
     }
 
     @Test
     void memberThatWasNeverGoneHasNoLine() {
-        tell(new MemberUp(B, 1));
-        tell(new MemberDown(B, 1, false, C, SuspicionReason.LINK_LOST), new MemberUp(B, 2));
+        publish(new MemberUp(B, 1));
+        publish(new MemberDown(B, 1, false, C, SuspicionReason.LINK_LOST), new MemberUp(B, 2));
 
         assertThat(info()).containsExactly("b@test joined: 3 members");
     }
 
     @Test
     void islandThatComesBackHasOneLine() {
-        tell(new MemberUp(B, 1), new MemberUp(C, 1));
-        tell(
+        publish(new MemberUp(B, 1), new MemberUp(C, 1));
+        publish(
                 new MemberDown(B, 1, false, SELF, SuspicionReason.LINK_LOST),
                 new MemberDown(C, 1, false, SELF, SuspicionReason.LINK_LOST));
-        tell(new MemberUp(C, 2), new MemberUp(B, 2));
+        publish(new MemberUp(C, 2), new MemberUp(B, 2));
 
         assertThat(info())
                 .containsExactly(
@@ -102,7 +102,7 @@ class MembershipEventLogTests {
 
     @Test
     void membersBeyondTheEighthAreCountedOnly() {
-        tell(IntStream.rangeClosed(101, 200)
+        publish(IntStream.rangeClosed(101, 200)
                 .mapToObj(number -> new MemberUp(NodeId.of("n" + number + "@test"), 1))
                 .toArray(P2pEvent[]::new));
 
@@ -114,7 +114,7 @@ class MembershipEventLogTests {
 
     @Test
     void linesKeepTheOrderOfWhatHappened() {
-        tell(new MemberDown(B, 1, true, null, null), new MemberUp(C, 1), new MemberDown(D, 1, true, null, null));
+        publish(new MemberDown(B, 1, true, null, null), new MemberUp(C, 1), new MemberDown(D, 1, true, null, null));
 
         assertThat(info())
                 .containsExactly("b@test left: 3 members", "c@test joined: 3 members", "d@test left: 3 members");
@@ -137,7 +137,7 @@ class MembershipEventLogTests {
 
     @Test
     void neighboursServicesAndSuspicionsTakeNoLines() {
-        tell(
+        publish(
                 new PeerUp(B),
                 new PeerDown(B, DownReason.DROPPED),
                 new ServiceRegistered("prices", B),
@@ -147,7 +147,7 @@ class MembershipEventLogTests {
     }
 
     /** Events that come together, and all the time they are given. */
-    private void tell(P2pEvent... events) {
+    private void publish(P2pEvent... events) {
         log.report(List.of(events));
         loop.advance(MembershipEventLog.BATCH_MILLIS);
     }

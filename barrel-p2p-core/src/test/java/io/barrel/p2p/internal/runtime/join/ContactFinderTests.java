@@ -37,7 +37,7 @@ class ContactFinderTests {
     private final ManualLoop loop = new ManualLoop();
     private final ExecutorService worker = Executors.newSingleThreadExecutor();
     private final List<DialRequest> dials = new ArrayList<>();
-    private final List<String> told = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private Optional<Peer> linked = Optional.empty();
     private final ContactFinder finder = new ContactFinder(() -> SELF, loop, worker, dials::add, node -> linked);
 
@@ -58,7 +58,7 @@ class ContactFinderTests {
         finder.dialFailed(dials.get(0), UNREACHABLE);
 
         assertThat(dials).extracting(dial -> dial.address().port()).containsExactly(2, 3, 4);
-        assertThat(told).isEmpty();
+        assertThat(events).isEmpty();
     }
 
     /** Dead contacts fail after the bound of their dial. */
@@ -78,7 +78,7 @@ class ContactFinderTests {
         letTimePass(60_000);
 
         assertThat(dials).extracting(DialRequest::address).hasSize(4_096).doesNotHaveDuplicates();
-        assertThat(told).singleElement().asString().startsWith("nobody of 4096");
+        assertThat(events).singleElement().asString().startsWith("nobody of 4096");
     }
 
     private static Contact[] contacts(int count) {
@@ -136,20 +136,20 @@ class ContactFinderTests {
 
         dials.forEach(dial -> finder.dialFailed(dial, UNREACHABLE));
 
-        assertThat(told).hasSize(1);
-        assertThat(told.get(0)).startsWith("nobody of 2").contains("nothing answered");
+        assertThat(events).hasSize(1);
+        assertThat(events.get(0)).startsWith("nobody of 2").contains("nothing answered");
     }
 
     @Test
     void skipsItselfByNameByAddressAndByWhatAnswered() {
         find(new Contact(SELF.node(), address(7)), new Contact(null, SELF.address()), new Contact(null, address(8)));
         finder.dialFailed(dials.get(0), OURSELVES);
-        assertThat(told).hasSize(1);
+        assertThat(events).hasSize(1);
 
         find(new Contact(null, address(8)));
 
         assertThat(dials).hasSize(1);
-        assertThat(told.get(1)).startsWith("nobody of 0");
+        assertThat(events.get(1)).startsWith("nobody of 0");
         loop.advance(300_000);
         find(new Contact(null, address(8)));
         assertThat(dials).hasSize(2);
@@ -162,7 +162,7 @@ class ContactFinderTests {
         find(contact("a", 2));
 
         assertThat(dials).isEmpty();
-        assertThat(told).containsExactly("reached a@test");
+        assertThat(events).containsExactly("reached a@test");
         assertThat(finder.hasReached(address(2))).isTrue();
         assertThat(finder.hasReached(address(3))).isFalse();
     }
@@ -174,7 +174,7 @@ class ContactFinderTests {
 
         dials.forEach(dial -> finder.linkUp(FakeLink.to(NodeId.of("any@test")), dial));
 
-        assertThat(told).containsExactly("reached any@test");
+        assertThat(events).containsExactly("reached any@test");
         assertThat(finder.hasReached(address(2))).isTrue();
         assertThat(finder.hasReached(address(3))).isFalse();
     }
@@ -190,7 +190,7 @@ class ContactFinderTests {
 
         settle();
 
-        assertThat(told).singleElement().asString().startsWith("nobody of 0").contains("no such zone");
+        assertThat(events).singleElement().asString().startsWith("nobody of 0").contains("no such zone");
     }
 
     @Test
@@ -207,7 +207,7 @@ class ContactFinderTests {
 
         loop.advance(10_000);
 
-        assertThat(told).hasSize(2).allMatch(line -> line.contains("longer than 10000 ms"));
+        assertThat(events).hasSize(2).allMatch(line -> line.contains("longer than 10000 ms"));
         never.countDown();
     }
 
@@ -218,7 +218,7 @@ class ContactFinderTests {
         finder.find(source(contact("a", 2)), contact -> false, new RecordingOutcome());
         loop.advance(0);
 
-        assertThat(told).singleElement().asString().startsWith("nobody of 0");
+        assertThat(events).singleElement().asString().startsWith("nobody of 0");
     }
 
     private void find(Contact... contacts) {
@@ -237,9 +237,9 @@ class ContactFinderTests {
         // All that was looked for has been found then.
         CompletableFuture.runAsync(() -> {}, worker).join();
         Awaitility.await().until(() -> {
-            int before = dials.size() + told.size();
+            int before = dials.size() + events.size();
             loop.advance(0);
-            return dials.size() + told.size() > before;
+            return dials.size() + events.size() > before;
         });
     }
 
@@ -259,12 +259,12 @@ class ContactFinderTests {
 
         @Override
         public void onReached(Peer contact) {
-            told.add("reached " + contact.node());
+            events.add("reached " + contact.node());
         }
 
         @Override
         public void onExhausted(ContactAttempts attempts) {
-            told.add("nobody of " + attempts.known() + ": " + attempts.summary());
+            events.add("nobody of " + attempts.known() + ": " + attempts.summary());
         }
     }
 }

@@ -35,8 +35,8 @@ class DiscoveryAnnouncerTests {
 
     @Test
     void nodeIsKnownBeforeItLooksForOthers() {
-        DiscoveryAnnouncer upkeep = upkeep();
-        upkeep.start(() -> begun++);
+        DiscoveryAnnouncer announcer = announcer();
+        announcer.start(() -> begun++);
         assertThat(begun).isZero();
 
         worker.runAll();
@@ -50,7 +50,7 @@ class DiscoveryAnnouncerTests {
 
     @Test
     void fileServerThatDoesNotAnswerHoldsUpTheStartForTwoSeconds() {
-        upkeep().start(() -> begun++);
+        announcer().start(() -> begun++);
 
         loop.advance(2_000);
 
@@ -59,7 +59,7 @@ class DiscoveryAnnouncerTests {
 
     @Test
     void fileIsWrittenAgainEveryTenMinutesAndTheOldOnesOfOthersAreReported() throws IOException {
-        upkeep().start(() -> begun++);
+        announcer().start(() -> begun++);
         worker.runAll();
         Files.setLastModifiedTime(file(), LONG_AGO);
         Path other = directory.resolve("b@h.endpoint");
@@ -76,27 +76,27 @@ class DiscoveryAnnouncerTests {
 
     @Test
     void addressThatChangedIsWrittenAtOnceUnlessTheNodeLeft() {
-        DiscoveryAnnouncer upkeep = upkeep();
-        upkeep.start(() -> begun++);
+        DiscoveryAnnouncer announcer = announcer();
+        announcer.start(() -> begun++);
         self = new Peer(SELF.node(), new PeerAddress("new", 1));
-        upkeep.onAddressChanged();
+        announcer.onAddressChanged();
         worker.runAll();
         assertThat(file()).content().contains("address new:1");
 
-        upkeep.withdraw();
+        announcer.withdraw();
         self = SELF;
-        upkeep.onAddressChanged();
+        announcer.onAddressChanged();
         worker.runAll();
         loop.advance(600_000);
         worker.runAll();
         assertThat(file()).doesNotExist();
 
-        upkeep.resume();
+        announcer.resume();
         worker.runAll();
         assertThat(file()).content().contains("address h:1");
     }
 
-    private DiscoveryAnnouncer upkeep() {
+    private DiscoveryAnnouncer announcer() {
         DiscoveryChain discovery = new DiscoveryChain(List.of(new FileDiscovery(directory)));
         return new DiscoveryAnnouncer(discovery, () -> self, worker, loop, outdated::addAll);
     }

@@ -18,12 +18,12 @@ class StaleEndpointCleanerTests {
     private static final StaleEndpoint MEMBER = outdated("member@h");
     private static final StaleEndpoint ANSWERS = outdated("answers@h");
 
-    private final List<Contact> visited = new ArrayList<>();
+    private final List<Contact> probed = new ArrayList<>();
     private final List<StaleEndpoint> removed = new ArrayList<>();
     private Consumer<Boolean> answer = answered -> {};
     private boolean joined = true;
     private final StaleEndpointCleaner leftovers = new StaleEndpointCleaner(
-            node -> node.equals(MEMBER.contact().node()), () -> joined, this::visit, removed::add);
+            node -> node.equals(MEMBER.contact().node()), () -> joined, this::probe, removed::add);
 
     @Test
     void silentNonMemberIsRemoved() {
@@ -31,7 +31,7 @@ class StaleEndpointCleanerTests {
         answer.accept(true);
         answer.accept(false);
 
-        assertThat(visited).containsExactly(ANSWERS.contact(), DEAD.contact());
+        assertThat(probed).containsExactly(ANSWERS.contact(), DEAD.contact());
         assertThat(removed).containsExactly(DEAD);
     }
 
@@ -42,7 +42,7 @@ class StaleEndpointCleanerTests {
         answer.accept(false);
         leftovers.check(List.of(DEAD));
 
-        assertThat(visited).containsExactly(DEAD.contact());
+        assertThat(probed).containsExactly(DEAD.contact());
         assertThat(removed).isEmpty();
     }
 
@@ -51,11 +51,11 @@ class StaleEndpointCleanerTests {
         leftovers.check(List.of(DEAD));
         leftovers.check(List.of(ANSWERS));
 
-        assertThat(visited).containsExactly(DEAD.contact());
+        assertThat(probed).containsExactly(DEAD.contact());
     }
 
-    private void visit(Contact contact, Consumer<Boolean> answered) {
-        visited.add(contact);
+    private void probe(Contact contact, Consumer<Boolean> answered) {
+        probed.add(contact);
         answer = answered;
     }
 

@@ -98,8 +98,8 @@ class ChannelGcTests {
         gc(Duration.ZERO);
         loop.advance(60_000);
 
-        long heard = loop.now();
-        link.silence = () -> loop.now() - heard;
+        long receivedAt = loop.now();
+        link.silence = () -> loop.now() - receivedAt;
         loop.advance(4_500);
         assertThat(link.closed).isNull();
         loop.advance(1_000);

@@ -28,7 +28,7 @@ class LinkPathQueryTests {
     private final LoopCallQueue requests = new LoopCallQueue(loop, new CompletionBatcher(threads, loop));
     private final LinkTable links = new LinkTable(NodeId.of("me@test"), LinkConfig.DEFAULT, loop, new NoOpLinkOwner());
     private final LinkPathQuery paths = new LinkPathQuery(links, loop, requests);
-    private final List<NodeId> asked = new ArrayList<>();
+    private final List<NodeId> queried = new ArrayList<>();
 
     private FakeLink link(int number, long rttMillis) {
         FakeLink link = FakeLink.to(NodeId.of("n" + number + "@test"));
@@ -40,7 +40,7 @@ class LinkPathQueryTests {
     /** Requests all paths, and records which links the node has queried. */
     private CompletableFuture<List<PeerPath>> all() {
         return paths.find(peer -> {
-            asked.add(peer);
+            queried.add(peer);
             return true;
         });
     }
@@ -86,7 +86,7 @@ class LinkPathQueryTests {
         List<Integer> between = new ArrayList<>();
 
         CompletableFuture<List<PeerPath>> found = all();
-        loop.execute(() -> between.add(asked.size()));
+        loop.execute(() -> between.add(queried.size()));
         run();
 
         assertThat(between).containsExactly(LinkPathQuery.BATCH);
@@ -103,7 +103,7 @@ class LinkPathQueryTests {
         loop.execute(() -> found.cancel(false));
         run();
 
-        assertThat(asked).hasSizeLessThan(MANY);
+        assertThat(queried).hasSizeLessThan(MANY);
     }
 
     @Test

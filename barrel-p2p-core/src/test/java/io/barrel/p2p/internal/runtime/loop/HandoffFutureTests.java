@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class HandoffFutureTests {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final HandoffFuture<Integer> future = new HandoffFuture<>(0);
 
@@ -46,7 +46,7 @@ class HandoffFutureTests {
             future.complete(1);
         }));
 
-        assertThat(waiter).succeedsWithin(PATIENCE).isEqualTo(completer.join());
+        assertThat(waiter).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(completer.join());
     }
 
     /** They may take long, and wait for what the thread does afterwards. */
@@ -60,7 +60,7 @@ class HandoffFutureTests {
         assertThat(future.tryHandOff(() -> future.complete(1))).isFalse();
 
         future.complete(1);
-        assertThat(waiter).succeedsWithin(PATIENCE).isEqualTo(1);
+        assertThat(waiter).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(1);
         assertThat(stages.join() + other.join()).isEqualTo(5);
     }
 
@@ -72,7 +72,7 @@ class HandoffFutureTests {
         await().until(() -> future.getNumberOfDependents() == 3);
         future.complete(1);
 
-        assertThat(CompletableFuture.allOf(first, second, third)).succeedsWithin(PATIENCE);
+        assertThat(CompletableFuture.allOf(first, second, third)).succeedsWithin(AWAIT_TIMEOUT);
         assertThat(first.join() + second.join() + third.join()).isEqualTo(3);
     }
 
@@ -89,7 +89,7 @@ class HandoffFutureTests {
         CompletableFuture<Integer> waiter = elsewhere(future::get);
         future.cancel(false);
 
-        assertThat(waiter).failsWithin(PATIENCE).withThrowableOfType(CancellationException.class);
+        assertThat(waiter).failsWithin(AWAIT_TIMEOUT).withThrowableOfType(CancellationException.class);
     }
 
     @Test
@@ -102,7 +102,7 @@ class HandoffFutureTests {
         thread.join().interrupt();
 
         assertThat(waiter)
-                .failsWithin(PATIENCE)
+                .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(InterruptedException.class);
     }

@@ -22,7 +22,7 @@ class LoopCallQueueTests {
     private final List<LoopCall<String>> cancelled = new ArrayList<>();
     private boolean detached;
 
-    private CompletableFuture<String> ask(int size) {
+    private CompletableFuture<String> submit(int size) {
         return requests.submit(limit, size, new LoopCall.Task<>() {
             @Override
             public void begin(LoopCall<String> request) {
@@ -61,22 +61,22 @@ class LoopCallQueueTests {
 
     @Test
     void futureCompletesOnAnotherThreadThanTheLoop() {
-        CompletableFuture<String> answer = ask(1);
+        CompletableFuture<String> response = submit(1);
         loop.advance(0);
         begun.get(0).complete("yes");
-        assertThat(answer).isNotDone();
+        assertThat(response).isNotDone();
 
         threads.runAll();
 
-        assertThat(answer).isCompletedWithValue("yes");
+        assertThat(response).isCompletedWithValue("yes");
     }
 
     @Test
     void whatIsInFlightIsBoundedByNumberAndByBytesUntilItIsComplete() {
-        CompletableFuture<String> large = ask(100);
-        failsWith(ask(1), "100 bytes of questions are under way already");
-        CompletableFuture<String> empty = ask(0);
-        failsWith(ask(0), "2 questions are under way already");
+        CompletableFuture<String> large = submit(100);
+        failsWith(submit(1), "100 bytes of questions are under way already");
+        CompletableFuture<String> empty = submit(0);
+        failsWith(submit(0), "2 questions are under way already");
 
         loop.advance(0);
         begun.forEach(request -> request.complete("yes"));
@@ -85,12 +85,12 @@ class LoopCallQueueTests {
         assertThat(large).isCompleted();
         assertThat(empty).isCompleted();
         assertThat(limit.inFlight()).isZero();
-        assertThat(ask(100)).isNotDone();
+        assertThat(submit(100)).isNotDone();
     }
 
     @Test
     void callerMaySubmitAgainAsSoonAsItsFutureCompletes() {
-        CompletableFuture<Boolean> refused = ask(100).thenApply(answer -> ask(100).isDone());
+        CompletableFuture<Boolean> refused = submit(100).thenApply(response -> submit(100).isDone());
         loop.advance(0);
         begun.get(0).complete("yes");
         threads.runAll();
@@ -100,7 +100,7 @@ class LoopCallQueueTests {
 
     @Test
     void taskThatFailsFailsItsRequest() {
-        CompletableFuture<String> answer = requests.submit(
+        CompletableFuture<String> response = requests.submit(
                 limit,
                 0,
                 LoopCall.Task.of(
@@ -112,12 +112,12 @@ class LoopCallQueueTests {
         loop.advance(0);
         threads.runAll();
 
-        failsWith(answer, "from the test");
+        failsWith(response, "from the test");
     }
 
     @Test
     void outOfMemoryInATaskReachesTheLoop() {
-        CompletableFuture<String> answer = requests.submit(
+        CompletableFuture<String> response = requests.submit(
                 limit,
                 0,
                 LoopCall.Task.of(
@@ -126,14 +126,14 @@ class LoopCallQueueTests {
                         },
                         IllegalStateException::new,
                         IllegalStateException::new));
-        CompletableFuture<String> next = ask(1);
+        CompletableFuture<String> next = submit(1);
 
         assertThatThrownBy(() -> loop.advance(0)).isInstanceOf(OutOfMemoryError.class);
 
         loop.advance(0);
         begun.get(0).complete("yes");
         threads.runAll();
-        assertThat(answer).isCompletedExceptionally();
+        assertThat(response).isCompletedExceptionally();
         assertThat(next).isCompletedWithValue("yes");
     }
 
@@ -152,7 +152,7 @@ class LoopCallQueueTests {
 
     @Test
     void futureCompletesLaterIfThereIsNoMemoryForAThread() {
-        CompletableFuture<String> answer = ask(1);
+        CompletableFuture<String> response = submit(1);
         loop.advance(0);
         threads.withoutMemory = true;
         begun.get(0).complete("yes");
@@ -161,29 +161,29 @@ class LoopCallQueueTests {
         loop.advance(10);
         threads.runAll();
 
-        assertThat(answer).isCompletedWithValue("yes");
+        assertThat(response).isCompletedWithValue("yes");
     }
 
     @Test
     void futureCompletesWhenTheNodeStopsIfThereIsNoMemoryForAThreadUntilThen() {
-        CompletableFuture<String> answer = ask(1);
+        CompletableFuture<String> response = submit(1);
         loop.advance(0);
         threads.withoutMemory = true;
         begun.get(0).complete("yes");
         loop.advance(10);
-        assertThat(answer).isNotDone();
+        assertThat(response).isNotDone();
 
         loop.end();
         completions.finish();
 
-        assertThat(answer).isCompletedWithValue("yes");
+        assertThat(response).isCompletedWithValue("yes");
     }
 
     @Test
     void nothingIsKeptOfWhatWasCancelled() {
-        CompletableFuture<String> answer = ask(1);
+        CompletableFuture<String> response = submit(1);
         loop.advance(0);
-        answer.cancel(false);
+        response.cancel(false);
         loop.advance(0);
 
         assertThat(cancelled).hasSize(1);
@@ -192,15 +192,15 @@ class LoopCallQueueTests {
         requests.close();
         begun.get(0).complete("too late");
         threads.runAll();
-        assertThat(answer).isCancelled();
+        assertThat(response).isCancelled();
     }
 
     @Test
     void detachedRequestGoesOnWithoutItsFuture() {
         detached = true;
-        CompletableFuture<String> answer = ask(1);
+        CompletableFuture<String> response = submit(1);
         loop.advance(0);
-        answer.cancel(false);
+        response.cancel(false);
         loop.advance(0);
 
         assertThat(cancelled).isEmpty();
@@ -214,23 +214,23 @@ class LoopCallQueueTests {
     @Test
     void detachedRequestFailsAsADependentStageDoes() {
         detached = true;
-        List<CompletableFuture<String>> answers = List.of(ask(101), ask(1));
+        List<CompletableFuture<String>> responses = List.of(submit(101), submit(1));
         requests.close();
         threads.runAll();
-        assertThat(answers)
-                .allSatisfy(answer -> assertThat(answer.handle((value, failure) -> failure))
+        assertThat(responses)
+                .allSatisfy(response -> assertThat(response.handle((value, failure) -> failure))
                         .isCompletedWithValueMatching(failure -> failure instanceof CompletionException
                                 && failure.getCause() instanceof IllegalStateException));
     }
 
     @Test
     void everyFutureCompletesWhenTheNodeStops() {
-        CompletableFuture<String> hasBegun = ask(1);
+        CompletableFuture<String> hasBegun = submit(1);
         loop.advance(0);
-        CompletableFuture<String> waits = ask(1);
+        CompletableFuture<String> waits = submit(1);
         requests.close();
         threads.runAll();
-        CompletableFuture<String> late = ask(1);
+        CompletableFuture<String> late = submit(1);
         threads.runAll();
 
         assertThat(List.of(hasBegun, waits, late)).allSatisfy(future -> failsWith(future, "stopped"));
@@ -240,7 +240,7 @@ class LoopCallQueueTests {
     @Test
     void loopThatHasEndedFailsWhatComes() {
         loop.end();
-        CompletableFuture<String> late = ask(1);
+        CompletableFuture<String> late = submit(1);
         threads.runAll();
 
         failsWith(late, "stopped");

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.runtime.storage;
 
-import static io.barrel.p2p.internal.io.storage.TestEntries.PART;
+import static io.barrel.p2p.internal.io.storage.TestEntries.STATE_NAME;
 import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static io.barrel.p2p.internal.io.storage.TestEntries.remove;
@@ -50,7 +50,7 @@ class StoreWriterTests {
     /** Notes each transaction, unless it is to fail. */
     private static final class Transactions implements EntryStore {
 
-        final List<List<NodeOutput.Keep>> written = new ArrayList<>();
+        final List<List<NodeOutput.Persist>> written = new ArrayList<>();
 
         @Nullable
         StoreException failure;
@@ -71,7 +71,7 @@ class StoreWriterTests {
         }
 
         @Override
-        public boolean write(Collection<NodeOutput.Keep> changes) {
+        public boolean write(Collection<NodeOutput.Persist> changes) {
             if (failure != null) {
                 throw failure;
             }
@@ -85,7 +85,7 @@ class StoreWriterTests {
         }
 
         @Override
-        public Path setAside(String part, List<ReplicaEntry> entries) {
+        public Path setAside(String stateName, List<ReplicaEntry> entries) {
             if (asideFailure != null) {
                 throw asideFailure;
             }
@@ -130,7 +130,7 @@ class StoreWriterTests {
     @Test
     void writeIsAcknowledgedNoSoonerThanInTheNextMillisecond() {
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         advance(0);
         assertThat(store.written).hasSize(1);
         assertThat(stored).isNotDone();
@@ -138,15 +138,15 @@ class StoreWriterTests {
         assertThat(stored).isCompleted();
     }
 
-    private static NodeOutput.Keep swept(String key) {
-        return new NodeOutput.Keep(PART, ByteString.copyFromUtf8(key), null, false, true);
+    private static NodeOutput.Persist swept(String key) {
+        return new NodeOutput.Persist(STATE_NAME, ByteString.copyFromUtf8(key), null, false, true);
     }
 
     @Test
     void writeDoesNotWaitForWhatASweepHasChanged() {
         IntStream.range(0, 2_000).forEach(i -> writer.enqueue(swept("k" + i)));
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         commit();
         assertThat(stored).isCompleted();
         assertThat(store.written.get(0)).hasSize(1 + StoreWriter.DEFERRED_IF_AWAITED);
@@ -170,7 +170,7 @@ class StoreWriterTests {
     @Test
     void entriesAreDeletedOnlyWhenTheyAreSetAside() {
         store.asideFailure = new StoreException(StoreException.Reason.DISK_FULL, "full", null);
-        writer.setAside(PART, List.of(Objects.requireNonNull(keep("a", 1, "one").entry())));
+        writer.setAside(STATE_NAME, List.of(Objects.requireNonNull(keep("a", 1, "one").entry())));
         writer.enqueue(keep("b", 1, "one"));
         advance(StoreWriter.LINGER_MILLIS);
         assertThat(store.written).isEmpty();
@@ -199,7 +199,7 @@ class StoreWriterTests {
     void nobodyWaitsForEverIfThereIsNoMemoryToWrite() {
         store.error = new OutOfMemoryError("Java heap space");
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         advance(0);
         assertThat(stored).isCompletedExceptionally();
         store.error = null;
@@ -211,7 +211,7 @@ class StoreWriterTests {
     void missingClassIsNamedWithItsJar() {
         store.error = new NoClassDefFoundError("org/sqlite/Gone");
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         advance(0);
         assertThat(stored)
                 .failsWithin(Duration.ZERO)
@@ -232,17 +232,17 @@ class StoreWriterTests {
     @Test
     void requestCompletesWhenTheChangeIsOnDisk() {
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         CompletableFuture<Void> other = writer.stored("another part");
         loop.advance(StoreWriter.LINGER_MILLIS);
         completions.runAll();
         assertThat(stored).isNotDone();
         assertThat(other).isCompleted();
-        CompletableFuture<Void> later = writer.stored(PART);
+        CompletableFuture<Void> later = writer.stored(STATE_NAME);
         advance(0);
         assertThat(stored).isCompleted();
         assertThat(later).isCompleted();
-        assertThat(writer.stored(PART)).satisfies(nothingToDo -> {
+        assertThat(writer.stored(STATE_NAME)).satisfies(nothingToDo -> {
             advance(0);
             assertThat(nothingToDo).isCompleted();
         });
@@ -251,11 +251,11 @@ class StoreWriterTests {
     @Test
     void awaitedWriteDoesNotLinger() {
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> first = writer.stored(PART);
+        CompletableFuture<Void> first = writer.stored(STATE_NAME);
         loop.advance(0);
         writer.enqueue(keep("b", 1, "one"));
         writer.enqueue(keep("c", 1, "one"));
-        CompletableFuture<Void> second = writer.stored(PART);
+        CompletableFuture<Void> second = writer.stored(STATE_NAME);
         commit();
         assertThat(first).isCompleted();
         advance(1);
@@ -269,7 +269,7 @@ class StoreWriterTests {
         List<CompletableFuture<Void>> all = IntStream.range(0, 64)
                 .mapToObj(i -> {
                     writer.enqueue(keep("key " + i, 1, "value"));
-                    return writer.stored(PART);
+                    return writer.stored(STATE_NAME);
                 })
                 .toList();
         advance(StoreWriter.LINGER_MILLIS);
@@ -283,7 +283,7 @@ class StoreWriterTests {
         status.bindTo(meters);
         store.failure = new StoreException(Reason.DISK_FULL, "The disk is full.", null);
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         advance(StoreWriter.LINGER_MILLIS);
         assertThat(stored)
                 .failsWithin(Duration.ZERO)
@@ -300,7 +300,7 @@ class StoreWriterTests {
 
         store.failure = null;
         writer.enqueue(keep("b", 1, "one"));
-        CompletableFuture<Void> again = writer.stored(PART);
+        CompletableFuture<Void> again = writer.stored(STATE_NAME);
         advance(StoreWriter.RETRY_MILLIS);
         advance(1);
         assertThat(again).isCompleted();
@@ -338,7 +338,7 @@ class StoreWriterTests {
         writer.enqueue(remove("short"));
         disk.runAll();
         loop.advance(0);
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         loop.advance(0);
         store.failure = null;
         advance(StoreWriter.RETRY_MILLIS);
@@ -346,9 +346,9 @@ class StoreWriterTests {
         assertThat(stored).isCompleted();
     }
 
-    private static NodeOutput.Keep added(String key) {
+    private static NodeOutput.Persist added(String key) {
         ReplicaEntry entry = entry(key, 1, "one");
-        return new NodeOutput.Keep(PART, entry.key(), entry, true);
+        return new NodeOutput.Persist(STATE_NAME, entry.key(), entry, true);
     }
 
     @Test
@@ -359,7 +359,7 @@ class StoreWriterTests {
         for (int i = 0; i <= MEMORY / ReplicaEntry.MAX_VALUE; i++) {
             writer.enqueue(keep("key " + i, 1, large));
         }
-        CompletableFuture<Void> refused = writer.stored(PART);
+        CompletableFuture<Void> refused = writer.stored(STATE_NAME);
         loop.advance(0);
         completions.runAll();
         assertThat(refused)
@@ -375,7 +375,7 @@ class StoreWriterTests {
     void lostEntriesAreRewrittenBeforeRequestsComplete() {
         store.lost = true;
         writer.enqueue(keep("a", 1, "one"));
-        CompletableFuture<Void> stored = writer.stored(PART);
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         advance(StoreWriter.LINGER_MILLIS);
         assertThat(inputs).containsExactly(new NodeInput.RewriteAll());
         assertThat(stored).isNotDone();
@@ -392,13 +392,13 @@ class StoreWriterTests {
         List<ReplicaEntry> entries = IntStream.range(0, 1_000)
                 .mapToObj(i -> entry("key " + i, 1, ""))
                 .toList();
-        writer.restore(new StoredEntries(Map.of(PART, entries), null));
+        writer.restore(new StoredEntries(Map.of(STATE_NAME, entries), null));
         assertThat(inputs).isEmpty();
         loop.advance(0);
         assertThat(inputs)
                 .containsExactly(
-                        new NodeInput.Restored(PART, entries.subList(0, 512)),
-                        new NodeInput.Restored(PART, entries.subList(512, 1_000)));
+                        new NodeInput.Restored(STATE_NAME, entries.subList(0, 512)),
+                        new NodeInput.Restored(STATE_NAME, entries.subList(512, 1_000)));
     }
 
     @Test

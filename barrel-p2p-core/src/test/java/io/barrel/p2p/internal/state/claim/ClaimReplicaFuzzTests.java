@@ -14,7 +14,7 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -39,7 +39,7 @@ import java.util.Set;
 class ClaimReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
-    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"), NodeId.of("z@h"));
     private static final List<String> GROUPS = List.of("a", "b");
@@ -48,7 +48,7 @@ class ClaimReplicaFuzzTests {
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Map<String, Fence> granted = new HashMap<>();
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
     private long now;
 
@@ -64,7 +64,7 @@ class ClaimReplicaFuzzTests {
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
                 GroupScopes.NONE,
                 ReplicaConfig.DEFAULT,
-                new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random),
+                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random),
                 (group, before, after) -> List.of(),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
@@ -86,7 +86,7 @@ class ClaimReplicaFuzzTests {
             case 1 -> new StateInput.Execute(command(random, group));
             case 2 -> {
                 roster.put(
-                        peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), random.nextBoolean()));
+                        peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), random.nextBoolean()));
                 yield new StateInput.MemberChanged(peer);
             }
             case 3 -> new ReplicaInput.NeighborUp(peer);
@@ -98,9 +98,9 @@ class ClaimReplicaFuzzTests {
             default ->
                 new ReplicaInput.Received(
                         peer,
-                        DecoderContract.decoded(() -> hostile.message(asked))
-                                .flatMap(said -> said)
-                                .orElse(asked));
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
+                                .flatMap(decoded -> decoded)
+                                .orElse(lastSent));
         };
     }
 
@@ -133,12 +133,12 @@ class ClaimReplicaFuzzTests {
     private void check() {
         for (ProtocolOutput output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
-                asked = send.message(ReplicaEnvelope.class).message();
+                lastSent = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 assertThat(broadcast.entries())
                         .allSatisfy(entry ->
                                 assertThat(OwnedEntry.decode(entry).owner()).isEqualTo(SELF));
-            } else if (output instanceof PartOutput.Notify notify && notify.notice() instanceof SeatNotice notice) {
+            } else if (output instanceof StateOutput.Notify notify && notify.notice() instanceof SeatNotice notice) {
                 noticed(notice);
             }
         }
@@ -160,20 +160,20 @@ class ClaimReplicaFuzzTests {
 
     private ReplicaEntry entry(FuzzedRandom random) {
         NodeId node = random.any(NODES);
-        long stamp = ((wall + random.nextInt(50_000)) << 16) + random.nextInt(3);
-        long life = node.equals(SELF) ? LIFE - 1 : LIFE + random.nextInt(3);
-        Map<Integer, Long> held = Map.of(random.nextInt(SEATS), stamp - random.nextInt(1 << 20));
+        long timestamp = ((wall + random.nextInt(50_000)) << 16) + random.nextInt(3);
+        long incarnation = node.equals(SELF) ? INCARNATION - 1 : INCARNATION + random.nextInt(3);
+        Map<Integer, Long> held = Map.of(random.nextInt(SEATS), timestamp - random.nextInt(1 << 20));
         Claim claim = new Claim(
                 random.nextInt(8) == 0 ? SEATS + 1 : SEATS,
                 random.nextInt(3),
                 random.nextBoolean(),
                 random.nextBoolean(),
-                stamp - 1,
+                timestamp - 1,
                 random.nextBoolean() ? held : Map.of(),
                 random.nextBoolean() ? held : Map.of(),
-                List.of(new HandOver(random.any(NODES), stamp, Set.of(random.nextInt(SEATS)))));
+                List.of(new HandOver(random.any(NODES), timestamp, Set.of(random.nextInt(SEATS)))));
         ByteString value =
                 random.nextInt(8) == 0 ? ByteString.copyFrom(random.bytes(40)) : ClaimCodec.encode(claim, Scope.NONE);
-        return new OwnedEntry(random.any(GROUPS), node, life, stamp, random.nextInt(8) == 0 ? null : value).encode();
+        return new OwnedEntry(random.any(GROUPS), node, incarnation, timestamp, random.nextInt(8) == 0 ? null : value).encode();
     }
 }

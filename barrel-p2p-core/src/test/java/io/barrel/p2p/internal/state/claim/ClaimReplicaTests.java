@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class ClaimReplicaTests {
 
     private static final long EPOCH = 1_800_000_000_000L;
-    private static final long LIFE = EPOCH << 16;
+    private static final long INCARNATION = EPOCH << 16;
     private static final String GROUP = "leader:x";
     private static final NodeId OTHER = NodeId.of("other@h");
 
@@ -41,7 +41,7 @@ class ClaimReplicaTests {
             ReplicaConfig.DEFAULT,
             new StatePorts(
                     NodeId.of("self@h"),
-                    LIFE,
+                    INCARNATION,
                     new HybridClock(() -> EPOCH, Duration.ofMinutes(1)),
                     () -> EPOCH,
                     () -> false,
@@ -53,13 +53,13 @@ class ClaimReplicaTests {
     @Test
     void earlierIncarnationsOfANodeThatRestartsOftenArePruned() {
         Claim claim = new Claim(1, 0, false, true, 1, Map.of(), Map.of(), List.of());
-        for (int life = 0; life < 10; life++) {
-            roster.put(OTHER, new MemberLiveness(LIFE + life, true, false));
+        for (int incarnation = 0; incarnation < 10; incarnation++) {
+            roster.put(OTHER, new MemberLiveness(INCARNATION + incarnation, true, false));
             // The roster knows of the restart before the claims do.
-            replica.handle(new StateInput.MemberChanged(OTHER), life);
+            replica.handle(new StateInput.MemberChanged(OTHER), incarnation);
             OwnedEntry entry =
-                    new OwnedEntry("leader:x", OTHER, LIFE + life, LIFE + life, ClaimCodec.encode(claim, Scope.NONE));
-            replica.handle(new ReplicaInput.Delta(OTHER, List.of(entry.encode())), life);
+                    new OwnedEntry("leader:x", OTHER, INCARNATION + incarnation, INCARNATION + incarnation, ClaimCodec.encode(claim, Scope.NONE));
+            replica.handle(new ReplicaInput.Delta(OTHER, List.of(entry.encode())), incarnation);
         }
         assertThat(replica.view().group("leader:x").participants()).hasSize(1);
         assertThat(replica.outdated()).isZero();
@@ -67,7 +67,7 @@ class ClaimReplicaTests {
 
     @Test
     void claimIsCopiedForANodeOfTheReleaseUntilItsIncarnationEnds() {
-        roster.put(OTHER, new MemberLiveness(LIFE, true, false));
+        roster.put(OTHER, new MemberLiveness(INCARNATION, true, false));
         enter();
         assertThat(copies()).isEmpty();
 
@@ -75,10 +75,10 @@ class ClaimReplicaTests {
         assertThat(copies()).containsExactly(true);
 
         // It keeps checking the group.
-        receive(new OwnedEntry(GROUP, OTHER, LIFE, LIFE + 1, null));
+        receive(new OwnedEntry(GROUP, OTHER, INCARNATION, INCARNATION + 1, null));
         assertThat(copies()).containsExactly(true);
 
-        roster.put(OTHER, new MemberLiveness(LIFE, false, false));
+        roster.put(OTHER, new MemberLiveness(INCARNATION, false, false));
         replica.handle(new StateInput.MemberChanged(OTHER), 0);
         assertThat(copies()).containsExactly(true, false);
     }
@@ -89,7 +89,7 @@ class ClaimReplicaTests {
         receive(releasedClaim());
         enter();
 
-        roster.put(OTHER, new MemberLiveness(LIFE + 1, true, false));
+        roster.put(OTHER, new MemberLiveness(INCARNATION + 1, true, false));
         replica.handle(new StateInput.MemberChanged(OTHER), 0);
 
         assertThat(copies()).isEmpty();
@@ -102,7 +102,7 @@ class ClaimReplicaTests {
 
     private static OwnedEntry releasedClaim() {
         // A group of one seat, and no scope.
-        return new OwnedEntry(GROUP, OTHER, LIFE, LIFE, ByteString.fromHex("0801"));
+        return new OwnedEntry(GROUP, OTHER, INCARNATION, INCARNATION, ByteString.fromHex("0801"));
     }
 
     private void receive(OwnedEntry entry) {

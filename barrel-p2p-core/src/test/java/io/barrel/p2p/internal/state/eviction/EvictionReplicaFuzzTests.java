@@ -14,7 +14,7 @@ import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -38,15 +38,15 @@ import java.util.Set;
 class EvictionReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
-    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> CACHES = List.of("a", "b/c");
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private final Set<String> untold = new HashSet<>();
-    private ReplicaMessage said = FuzzedReplica.none();
+    private final Set<String> unpublished = new HashSet<>();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
     private long now;
 
@@ -58,7 +58,7 @@ class EvictionReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
+        StatePorts ports = new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random);
         EvictionReplica replica =
                 new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
@@ -72,7 +72,7 @@ class EvictionReplicaFuzzTests {
         now += BroadcastCoalescer.INTERVAL_MILLIS;
         replica.handle(new StateInput.WakeUp(), now);
         check();
-        assertThat(untold).isEmpty();
+        assertThat(unpublished).isEmpty();
     }
 
     private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
@@ -80,12 +80,12 @@ class EvictionReplicaFuzzTests {
         return switch (random.nextInt(10)) {
             case 0, 1 -> {
                 Eviction eviction = eviction(random);
-                untold.add(eviction.subject());
+                unpublished.add(eviction.subject());
                 yield new StateInput.Execute(new EvictionCommand.Evict(List.of(eviction), false));
             }
             case 2 -> new StateInput.Execute(new EvictionCommand.Watch());
             case 3 -> {
-                roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
             case 4 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
@@ -95,25 +95,25 @@ class EvictionReplicaFuzzTests {
             default ->
                 new ReplicaInput.Received(
                         peer,
-                        DecoderContract.decoded(() -> hostile.message(said))
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
                                 .flatMap(message -> message)
-                                .orElse(said));
+                                .orElse(lastSent));
         };
     }
 
     private void check() {
         for (ProtocolOutput output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
-                said = send.message(ReplicaEnvelope.class).message();
+                lastSent = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 for (ReplicaEntry entry : broadcast.entries()) {
                     OwnedEntry owned = OwnedEntry.decode(entry);
                     assertThat(owned.owner()).isEqualTo(SELF);
-                    untold.remove(owned.name());
+                    unpublished.remove(owned.name());
                 }
-            } else if (output instanceof PartOutput.Notify notify
-                    && notify.notice() instanceof EvictionNotice.Received heard) {
-                assertThat(heard.evictions())
+            } else if (output instanceof StateOutput.Notify notify
+                    && notify.notice() instanceof EvictionNotice.Received received) {
+                assertThat(received.evictions())
                         .isNotEmpty()
                         .allSatisfy(eviction ->
                                 assertThat(Eviction.of(eviction.subject())).isEqualTo(eviction));
@@ -133,7 +133,7 @@ class EvictionReplicaFuzzTests {
         ReplicaEntry entry = new OwnedEntry(
                         eviction(random).subject(),
                         random.any(NODES),
-                        random.nextInt(8) == 0 ? random.nextLong() : LIFE + random.nextInt(3),
+                        random.nextInt(8) == 0 ? random.nextLong() : INCARNATION + random.nextInt(3),
                         (EPOCH + random.nextInt(400_000) - 200_000) << 16,
                         ByteString.EMPTY)
                 .encode();

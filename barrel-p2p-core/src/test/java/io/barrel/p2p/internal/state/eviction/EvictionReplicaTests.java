@@ -11,7 +11,7 @@ import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
@@ -36,7 +36,7 @@ class EvictionReplicaTests {
     private static final long LONG_AGO = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final NodeId OTHER = NodeId.of("other@h");
-    private static final int MOST = 5;
+    private static final int MAX_ENTRIES = 5;
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
@@ -49,7 +49,7 @@ class EvictionReplicaTests {
         StatePorts ports =
                 new StatePorts(SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1));
         return new EvictionReplica(
-                ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MOST);
+                ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
     }
 
     private List<ProtocolOutput> handle(StateInput input) {
@@ -80,7 +80,7 @@ class EvictionReplicaTests {
     void firstEvictionGoesOutAtOnceAndThoseThatFollowTogether() {
         assertThat(broadcasts(evict("a"))).containsExactly(1);
         assertThat(broadcasts(evict("b"))).isEmpty();
-        assertThat(outputs).contains(new PartOutput.Wake(BroadcastCoalescer.INTERVAL_MILLIS));
+        assertThat(outputs).contains(new StateOutput.ScheduleWakeUp(BroadcastCoalescer.INTERVAL_MILLIS));
         assertThat(broadcasts(evict("c"))).isEmpty();
         assertThat(broadcasts(evict("c"))).isEmpty();
         assertThat(broadcasts(advance(Duration.ofMillis(20)))).containsExactly(2);
@@ -90,12 +90,12 @@ class EvictionReplicaTests {
 
     @Test
     void tooManyEvictionsBecomeOneOfTheWholeCache() {
-        for (int i = 0; i < 3 * MOST; i++) {
+        for (int i = 0; i < 3 * MAX_ENTRIES; i++) {
             evict("key-" + i);
         }
-        assertThat(replica.size()).isEqualTo(MOST + 1);
+        assertThat(replica.size()).isEqualTo(MAX_ENTRIES + 1);
         List<ProtocolOutput> sent = advance(Duration.ofSeconds(1));
-        assertThat(broadcasts(sent)).containsExactly(MOST);
+        assertThat(broadcasts(sent)).containsExactly(MAX_ENTRIES);
         assertThat(sent)
                 .anySatisfy(output -> assertThat(output)
                         .isInstanceOfSatisfying(
@@ -118,9 +118,9 @@ class EvictionReplicaTests {
         outputs.clear();
         replica().handle(new ReplicaInput.Delta(OTHER, entries), now);
         return outputs.stream()
-                .filter(PartOutput.Notify.class::isInstance)
+                .filter(StateOutput.Notify.class::isInstance)
                 .flatMap(output ->
-                        ((EvictionNotice.Received) ((PartOutput.Notify) output).notice()).evictions().stream())
+                        ((EvictionNotice.Received) ((StateOutput.Notify) output).notice()).evictions().stream())
                 .toList();
     }
 
@@ -158,38 +158,38 @@ class EvictionReplicaTests {
         evict("b");
         assertThat(broadcasts(handle(new StateInput.Leaving()))).containsExactly(1);
         assertThat(evict("c"))
-                .filteredOn(PartOutput.Answered.class::isInstance)
+                .filteredOn(StateOutput.CommandCompleted.class::isInstance)
                 .singleElement()
-                .satisfies(answered -> assertThat(
-                                ((PartOutput.Answered) answered).answer().outcome())
+                .satisfies(completed -> assertThat(
+                                ((StateOutput.CommandCompleted) completed).result().outcome())
                         .isEqualTo(CommandResult.Outcome.REFUSED));
         handle(new ReplicaInput.NeighborUp(OTHER));
         assertThat(evict("d"))
-                .filteredOn(PartOutput.Answered.class::isInstance)
+                .filteredOn(StateOutput.CommandCompleted.class::isInstance)
                 .singleElement()
-                .satisfies(answered ->
-                        assertThat(((PartOutput.Answered) answered).answer()).isEqualTo(CommandResult.DONE));
+                .satisfies(completed ->
+                        assertThat(((StateOutput.CommandCompleted) completed).result()).isEqualTo(CommandResult.DONE));
     }
 
     @Test
     void memberThatReturnsAfterLongMayHaveEvictedWhatNobodyRemembers() {
         handle(new StateInput.Execute(new EvictionCommand.Watch()));
-        stand(true, LONG_AGO);
-        stand(false, LONG_AGO);
+        setLiveness(true, LONG_AGO);
+        setLiveness(false, LONG_AGO);
         live(Duration.ofMinutes(2));
-        assertThat(stand(true, LONG_AGO)).isEmpty();
-        stand(false, LONG_AGO);
+        assertThat(setLiveness(true, LONG_AGO)).isEmpty();
+        setLiveness(false, LONG_AGO);
         live(Duration.ofMinutes(3));
-        assertThat(stand(true, LONG_AGO))
+        assertThat(setLiveness(true, LONG_AGO))
                 .containsExactly(
-                        new PartOutput.Notify(new EvictionNotice.Missed()),
-                        new PartOutput.Emit(new CachesEmptied("apart")));
-        stand(false, LONG_AGO);
+                        new StateOutput.Notify(new EvictionNotice.Missed()),
+                        new StateOutput.Emit(new CachesEmptied("apart")));
+        setLiveness(false, LONG_AGO);
         live(Duration.ofMinutes(3));
-        assertThat(stand(true, wall << 16)).as("a member that has restarted").isEmpty();
+        assertThat(setLiveness(true, wall << 16)).as("a member that has restarted").isEmpty();
     }
 
-    private List<ProtocolOutput> stand(boolean present, long incarnation) {
+    private List<ProtocolOutput> setLiveness(boolean present, long incarnation) {
         roster.put(OTHER, new MemberLiveness(incarnation, present, false));
         return handle(new StateInput.MemberChanged(OTHER));
     }
@@ -202,7 +202,7 @@ class EvictionReplicaTests {
 
     @Test
     void machineThatSleptShowsByEitherClock() {
-        PartOutput.Emit emptied = new PartOutput.Emit(new CachesEmptied("paused"));
+        StateOutput.Emit emptied = new StateOutput.Emit(new CachesEmptied("paused"));
         handle(new StateInput.Execute(new EvictionCommand.Watch()));
         live(Duration.ofMinutes(10));
         assertThat(outputs).doesNotContain(emptied);

@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -34,14 +34,14 @@ import java.util.Map;
 class MapsReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
-    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> MAPS = List.of("a", "b");
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private ReplicaMessage said = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
     private long now;
 
@@ -53,7 +53,7 @@ class MapsReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
+        StatePorts ports = new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random);
         MapsReplica replica = StandaloneReplica.started(new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add)));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
@@ -68,7 +68,7 @@ class MapsReplicaFuzzTests {
             }
             for (ProtocolOutput output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
-                    said = send.message(ReplicaEnvelope.class).message();
+                    lastSent = send.message(ReplicaEnvelope.class).message();
                 }
             }
             outputs.clear();
@@ -91,12 +91,12 @@ class MapsReplicaFuzzTests {
                         map, key, value, random.nextInt(3) * 30_000L, random.nextBoolean(), 1 + random.nextInt(5));
         };
         replica.handle(new StateInput.Execute(change), now);
-        List<CommandResult> answers = outputs.stream()
-                .filter(PartOutput.Answered.class::isInstance)
-                .map(output -> ((PartOutput.Answered) output).answer())
+        List<CommandResult> results = outputs.stream()
+                .filter(StateOutput.CommandCompleted.class::isInstance)
+                .map(output -> ((StateOutput.CommandCompleted) output).result())
                 .toList();
-        assertThat(answers).hasSize(1);
-        if (answers.get(0).outcome() == CommandResult.Outcome.DONE) {
+        assertThat(results).hasSize(1);
+        if (results.get(0).outcome() == CommandResult.Outcome.DONE) {
             assertThat(replica.view().get(map, key)).isEqualTo(change instanceof MapChange.Put ? value : null);
         }
     }
@@ -109,18 +109,18 @@ class MapsReplicaFuzzTests {
             case 2 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 3, 4 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
             case 5 -> {
-                roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
             case 6 -> new StateInput.WakeUp();
-            case 7 -> new StateInput.IncarnationChanged(LIFE + random.nextInt(3), random.nextBoolean());
+            case 7 -> new StateInput.IncarnationChanged(INCARNATION + random.nextInt(3), random.nextBoolean());
             case 8 -> random.nextBoolean() ? new StateInput.Leaving() : new StateInput.KeepTombstones(true);
             default ->
                 new ReplicaInput.Received(
                         peer,
-                        DecoderContract.decoded(() -> hostile.message(said))
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
                                 .flatMap(message -> message)
-                                .orElse(said));
+                                .orElse(lastSent));
         };
     }
 
@@ -130,16 +130,16 @@ class MapsReplicaFuzzTests {
 
     private ReplicaEntry entry(FuzzedRandom random) {
         ByteString key = random.nextInt(8) == 0 ? ByteString.EMPTY : key(random);
-        ByteBuffer stamp = ByteBuffer.allocate(Long.BYTES)
+        ByteBuffer timestamp = ByteBuffer.allocate(Long.BYTES)
                 .putLong((EPOCH + random.nextInt(200_000)) << 16)
                 .flip();
-        ByteString version = ByteString.copyFrom(stamp)
+        ByteString version = ByteString.copyFrom(timestamp)
                 .concat(ByteString.copyFromUtf8(random.any(NODES).value()));
         MapValue value = new MapValue(
                 ByteString.copyFromUtf8("x"),
                 random.nextBoolean() ? 0 : EPOCH + random.nextInt(400_000),
                 random.nextBoolean() ? 0 : EPOCH + random.nextInt(400_000),
-                random.nextBoolean() ? 0 : LIFE + random.nextInt(3));
+                random.nextBoolean() ? 0 : INCARNATION + random.nextInt(3));
         return new ReplicaEntry(
                 random.nextInt(8) == 0
                         ? ByteString.copyFrom(random.bytes(10))

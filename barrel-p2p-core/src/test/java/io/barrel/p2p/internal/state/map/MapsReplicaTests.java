@@ -8,7 +8,7 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class MapsReplicaTests {
 
     private static final long EPOCH = 1_800_000_000_000L;
-    private static final long LIFE = EPOCH << 16;
+    private static final long INCARNATION = EPOCH << 16;
     private static final String MAP = "flags";
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
@@ -58,7 +58,7 @@ class MapsReplicaTests {
             this.name = NodeId.of(name);
             StatePorts ports = new StatePorts(
                     this.name,
-                    LIFE,
+                    INCARNATION,
                     new HybridClock(() -> EPOCH + now, Duration.ofMinutes(1)),
                     () -> EPOCH + now,
                     () -> false,
@@ -66,7 +66,7 @@ class MapsReplicaTests {
                     new Random(1));
             this.replica = new MapsReplica(
                     ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add));
-            roster.put(this.name, new MemberLiveness(LIFE, true, false));
+            roster.put(this.name, new MemberLiveness(INCARNATION, true, false));
         }
 
         void handle(StateInput input) {
@@ -96,11 +96,11 @@ class MapsReplicaTests {
             handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
         }
 
-        CommandResult tell(MapChange change) {
+        CommandResult execute(MapChange change) {
             handle(new StateInput.Execute(change));
             return outputs.stream()
-                    .filter(PartOutput.Answered.class::isInstance)
-                    .map(output -> ((PartOutput.Answered) output).answer())
+                    .filter(StateOutput.CommandCompleted.class::isInstance)
+                    .map(output -> ((StateOutput.CommandCompleted) output).result())
                     .findFirst()
                     .orElseThrow();
         }
@@ -110,7 +110,7 @@ class MapsReplicaTests {
         }
 
         CommandResult put(String key, String value, Duration live, boolean whileHere) {
-            return tell(new MapChange.Put(MAP, bytes(key), bytes(value), live.toMillis(), whileHere, 3));
+            return execute(new MapChange.Put(MAP, bytes(key), bytes(value), live.toMillis(), whileHere, 3));
         }
 
         @Nullable
@@ -120,7 +120,7 @@ class MapsReplicaTests {
         }
 
         /** Receives all that the other has written. */
-        void hear(Node from) {
+        void receiveFrom(Node from) {
             from.handle(new StateInput.Leaving());
             handle(new ReplicaInput.Delta(from.name, List.copyOf(from.unsent)));
             from.unsent.clear();
@@ -136,14 +136,14 @@ class MapsReplicaTests {
         }
 
         /** Changed keys of which the replicated state has notified the application. */
-        List<String> told() {
-            List<String> told = new ArrayList<>();
+        List<String> notifiedKeys() {
+            List<String> notifiedKeys = new ArrayList<>();
             for (ProtocolOutput output : outputs) {
-                if (output instanceof PartOutput.Notify notify && notify.notice() instanceof MapNotice notice) {
-                    notice.changed().getOrDefault(MAP, Set.of()).forEach(key -> told.add(key.toStringUtf8()));
+                if (output instanceof StateOutput.Notify notify && notify.notice() instanceof MapNotice notice) {
+                    notice.changed().getOrDefault(MAP, Set.of()).forEach(key -> notifiedKeys.add(key.toStringUtf8()));
                 }
             }
-            return told;
+            return notifiedKeys;
         }
     }
 
@@ -168,9 +168,9 @@ class MapsReplicaTests {
                     from.name,
                     sent.message(ReplicaEnvelope.class).message(),
                     sent.message(ReplicaEnvelope.class).state()));
-            Node answering = to;
+            Node responder = to;
             to = from;
-            from = answering;
+            from = responder;
         }
         leader.handle(new ReplicaInput.NeighborDown(peer.name));
     }
@@ -184,13 +184,13 @@ class MapsReplicaTests {
     @Test
     void writeIsReadAndNotifiedOnTheOtherNode() {
         assertThat(one.put("beta", "on")).isEqualTo(CommandResult.DONE);
-        other.hear(one);
+        other.receiveFrom(one);
         assertThat(other.get("beta")).isEqualTo("on");
-        assertThat(other.told()).containsExactly("beta");
-        other.tell(new MapChange.Remove(MAP, bytes("beta"), List.of()));
-        one.hear(other);
+        assertThat(other.notifiedKeys()).containsExactly("beta");
+        other.execute(new MapChange.Remove(MAP, bytes("beta"), List.of()));
+        one.receiveFrom(other);
         assertThat(one.get("beta")).isNull();
-        assertThat(one.told()).containsExactly("beta");
+        assertThat(one.notifiedKeys()).containsExactly("beta");
     }
 
     @Test
@@ -201,7 +201,7 @@ class MapsReplicaTests {
         assertThat(one.broadcasts).isEqualTo(1);
         advance(Duration.ofMillis(BroadcastCoalescer.INTERVAL_MILLIS));
         assertThat(one.broadcasts).isEqualTo(2);
-        other.hear(one);
+        other.receiveFrom(one);
         assertThat(other.get("beta")).isEqualTo("v99");
     }
 
@@ -213,9 +213,9 @@ class MapsReplicaTests {
         other.put("x", "1");
         assertThat(one.put("d", "1").outcome()).isEqualTo(CommandResult.Outcome.FULL);
         assertThat(one.put("a", "2")).isEqualTo(CommandResult.DONE);
-        one.hear(other);
+        one.receiveFrom(other);
         assertThat(one.get("x")).isEqualTo("1");
-        one.tell(new MapChange.Clear(MAP));
+        one.execute(new MapChange.Clear(MAP));
         assertThat(one.put("d", "1")).isEqualTo(CommandResult.DONE);
     }
 
@@ -223,20 +223,20 @@ class MapsReplicaTests {
     void clearingIsOneEntryAndRemovesWhatIsOlderEvenIfItArrivesLater() {
         one.put("a", "1");
         one.put("b", "1");
-        other.hear(one);
+        other.receiveFrom(one);
         one.put("late", "1");
         List<ReplicaEntry> late = new ArrayList<>(one.unsent);
         one.handle(new StateInput.Leaving());
         late.addAll(one.unsent);
         one.unsent.clear();
         now++;
-        other.tell(new MapChange.Clear(MAP));
-        assertThat(other.told()).containsExactlyInAnyOrder("a", "b");
+        other.execute(new MapChange.Clear(MAP));
+        assertThat(other.notifiedKeys()).containsExactlyInAnyOrder("a", "b");
         now++;
         other.put("new", "1");
         other.handle(new ReplicaInput.Delta(one.name, late));
         assertThat(other.get("late")).isNull();
-        one.hear(other);
+        one.receiveFrom(other);
         assertThat(one.get("a")).isNull();
         assertThat(one.get("late")).isNull();
         assertThat(one.get("new")).isEqualTo("1");
@@ -251,7 +251,7 @@ class MapsReplicaTests {
     void clearedEntriesThatWaitForASweepAreSentToNobody() {
         one.put("a", "1");
         now++;
-        one.tell(new MapChange.Clear(MAP));
+        one.execute(new MapChange.Clear(MAP));
 
         compare(one, other);
 
@@ -267,7 +267,7 @@ class MapsReplicaTests {
         compare(one, other);
         compare(other, one);
         advance(Duration.ofMinutes(5));
-        one.tell(new MapChange.Clear(MAP));
+        one.execute(new MapChange.Clear(MAP));
         advance(Duration.ofMinutes(5));
         sweep();
         now += Duration.ofHours(10).toMillis();
@@ -294,13 +294,13 @@ class MapsReplicaTests {
     @Test
     void valueExpiresEverywhereAndLeavesATombstone() {
         one.put("a", "1", Duration.ofSeconds(10), false);
-        other.hear(one);
+        other.receiveFrom(one);
         advance(Duration.ofSeconds(9));
         assertThat(other.get("a")).isEqualTo("1");
         advance(Duration.ofSeconds(1));
         assertThat(List.of(one, other)).allSatisfy(node -> {
             assertThat(node.get("a")).isNull();
-            assertThat(node.told()).containsExactly("a");
+            assertThat(node.notifiedKeys()).containsExactly("a");
         });
         advance(Duration.ofSeconds(1));
         sweep();
@@ -310,12 +310,12 @@ class MapsReplicaTests {
     @Test
     void valueThatReplacedALastingOneIsRememberedLikeARemoval() {
         one.put("a", "lasting");
-        other.hear(one);
+        other.receiveFrom(one);
         now++;
         one.put("a", "short", Duration.ofSeconds(10), false);
         advance(Duration.ofMinutes(59));
         sweep();
-        other.hear(one);
+        other.receiveFrom(one);
         assertThat(other.get("a")).isNull();
         advance(Duration.ofMinutes(2));
         sweep();
@@ -340,16 +340,16 @@ class MapsReplicaTests {
     @Test
     void valueOfAMemberIsThereWhileTheMemberIs() {
         one.put("desk", "one", Duration.ZERO, true);
-        other.hear(one);
+        other.receiveFrom(one);
         assertThat(other.get("desk")).isEqualTo("one");
-        roster.put(one.name, new MemberLiveness(LIFE, false, false));
+        roster.put(one.name, new MemberLiveness(INCARNATION, false, false));
         other.handle(new StateInput.MemberChanged(one.name));
         assertThat(other.get("desk")).isNull();
-        assertThat(other.told()).containsExactly("desk");
-        roster.put(one.name, new MemberLiveness(LIFE, true, false));
+        assertThat(other.notifiedKeys()).containsExactly("desk");
+        roster.put(one.name, new MemberLiveness(INCARNATION, true, false));
         other.handle(new StateInput.MemberChanged(one.name));
         assertThat(other.get("desk")).isEqualTo("one");
-        roster.put(one.name, new MemberLiveness(LIFE + 1, true, false));
+        roster.put(one.name, new MemberLiveness(INCARNATION + 1, true, false));
         other.handle(new StateInput.MemberChanged(one.name));
         assertThat(other.get("desk")).isNull();
         advance(Duration.ofHours(2));
@@ -366,9 +366,9 @@ class MapsReplicaTests {
         advance(Duration.ofSeconds(1));
         Node third = new Node("third@h");
         third.put("desk", "third", Duration.ZERO, true);
-        one.hear(third);
+        one.receiveFrom(third);
         assertThat(one.get("desk")).isEqualTo("third");
-        roster.put(third.name, new MemberLiveness(LIFE + 1, true, false));
+        roster.put(third.name, new MemberLiveness(INCARNATION + 1, true, false));
         one.handle(new StateInput.MemberChanged(third.name));
         advance(Duration.ofHours(2));
         sweep();
@@ -382,11 +382,11 @@ class MapsReplicaTests {
     @Test
     void nodeWithACorrectedClockStillHasItsValues() {
         one.put("desk", "one", Duration.ZERO, true);
-        other.hear(one);
+        other.receiveFrom(one);
         now++;
-        one.handle(new StateInput.IncarnationChanged(LIFE + 1, false));
-        roster.put(one.name, new MemberLiveness(LIFE + 1, true, false));
-        other.hear(one);
+        one.handle(new StateInput.IncarnationChanged(INCARNATION + 1, false));
+        roster.put(one.name, new MemberLiveness(INCARNATION + 1, true, false));
+        other.receiveFrom(one);
         other.handle(new StateInput.MemberChanged(one.name));
         assertThat(other.get("desk")).isEqualTo("one");
     }
@@ -394,7 +394,7 @@ class MapsReplicaTests {
     @Test
     void valueOfALaterVersionIsKeptAndHidden() {
         ByteString version =
-                ByteString.copyFrom(ByteBuffer.allocate(8).putLong(LIFE).flip()).concat(bytes("x@h"));
+                ByteString.copyFrom(ByteBuffer.allocate(8).putLong(INCARNATION).flip()).concat(bytes("x@h"));
         ReplicaEntry unknown =
                 new ReplicaEntry(MapEntryCodec.encode(new MapKey(MAP, bytes("a"))), version, bytes("no value"));
         one.handle(new ReplicaInput.Delta(other.name, List.of(unknown)));

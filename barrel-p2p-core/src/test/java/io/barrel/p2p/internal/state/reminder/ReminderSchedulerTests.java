@@ -8,7 +8,7 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
@@ -51,7 +51,7 @@ class ReminderSchedulerTests {
     private int reads;
 
     /** The greatest number of them in one step. */
-    private int mostReads;
+    private int maxReads;
 
     private final StatePorts ports = new StatePorts(
             SELF,
@@ -85,7 +85,7 @@ class ReminderSchedulerTests {
         claims.handle(new StateInput.WakeUp(), now);
         reads = 0;
         replica.handle(input, now);
-        mostReads = Math.max(mostReads, reads);
+        maxReads = Math.max(maxReads, reads);
     }
 
     private void submit(ReminderCommand command) {
@@ -111,8 +111,8 @@ class ReminderSchedulerTests {
 
     private <N> List<N> notices(Class<N> type) {
         return outputs.stream()
-                .filter(PartOutput.Notify.class::isInstance)
-                .map(output -> ((PartOutput.Notify) output).notice())
+                .filter(StateOutput.Notify.class::isInstance)
+                .map(output -> ((StateOutput.Notify) output).notice())
                 .filter(type::isInstance)
                 .map(type::cast)
                 .toList();
@@ -121,7 +121,7 @@ class ReminderSchedulerTests {
     private void end(TaskNotice.Run run, RunResult result) {
         outputs.clear();
         submit(new ReminderCommand.Ended(
-                run.topic(), run.name(), run.turn().scheduledFor(), run.turn().attempt(), result));
+                run.topic(), run.name(), run.occurrence().scheduledFor(), run.occurrence().attempt(), result));
     }
 
     @Test
@@ -153,7 +153,7 @@ class ReminderSchedulerTests {
         assertThat(notices(TaskNotice.Run.class)).isEmpty();
         notices(ReminderPlanRequest.class)
                 .forEach(
-                        asked -> submit(new ReminderCommand.Planned(asked.topic(), asked.name(), asked.after(), null)));
+                        request -> submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null)));
         assertThat(notices(TaskNotice.Run.class))
                 .extracting(TaskNotice.Run::name)
                 .containsExactly("c");
@@ -166,7 +166,7 @@ class ReminderSchedulerTests {
         advance(Duration.ofSeconds(1));
         assertThat(notices(TaskNotice.Run.class)).hasSize(1);
         handle(new StateInput.Execute(new ScheduleCommand.Retire()));
-        assertThat(outputs).contains(new PartOutput.Order(new ClaimCommand.Quit("reminder:t")));
+        assertThat(outputs).contains(new StateOutput.SubmitCommand(new ClaimCommand.Quit("reminder:t")));
         assertThat(notices(ScheduleNotice.Retired.class)).isEmpty();
         advance(Duration.ofSeconds(15));
         assertThat(notices(TaskNotice.Intervene.class)).hasSize(1);
@@ -179,7 +179,7 @@ class ReminderSchedulerTests {
     void retiringNodeTakesNoOtherTopic() {
         handle(new StateInput.Execute(new ScheduleCommand.Retire()));
         submit(new ReminderCommand.Handle("t", 0));
-        assertThat(outputs).noneMatch(PartOutput.Order.class::isInstance);
+        assertThat(outputs).noneMatch(StateOutput.SubmitCommand.class::isInstance);
     }
 
     @Test
@@ -191,7 +191,7 @@ class ReminderSchedulerTests {
         int seat = ReminderTopic.seat("a");
         handle(new StateInput.Notified(new SeatNotice.Releasing("reminder:t", seat, new Fence(1, SELF))));
         assertThat(outputs)
-                .contains(new PartOutput.Order(
+                .contains(new StateOutput.SubmitCommand(
                         new ClaimCommand.ReleasedAll("reminder:t", Map.of(seat, new Fence(1, SELF)))));
         end(run, RunResult.DONE);
         assertThat(replica.reminders().get("t", "a")).isNotNull().matches(JobState::isFinished);
@@ -243,8 +243,8 @@ class ReminderSchedulerTests {
             advance(Duration.ofMinutes(1));
         }
         assertThat(outputs)
-                .filteredOn(PartOutput.Emit.class::isInstance)
-                .containsExactly(new PartOutput.Emit(new RemindersUnattended("t")));
+                .filteredOn(StateOutput.Emit.class::isInstance)
+                .containsExactly(new StateOutput.Emit(new RemindersUnattended("t")));
     }
 
     /** Goes on until nothing is left to be done at once. */
@@ -252,7 +252,7 @@ class ReminderSchedulerTests {
         do {
             outputs.clear();
             handle(new StateInput.WakeUp());
-        } while (outputs.contains(new PartOutput.Wake(0)));
+        } while (outputs.contains(new StateOutput.ScheduleWakeUp(0)));
     }
 
     @Test
@@ -263,10 +263,10 @@ class ReminderSchedulerTests {
             submit(new ReminderCommand.Set("t", "r" + i, midnight));
             outputs.clear();
         }
-        assertThat(mostReads).isLessThan(20);
+        assertThat(maxReads).isLessThan(20);
         have("t");
         finish();
-        assertThat(mostReads).as("with a new handler").isBetween(portion, 5 * portion);
+        assertThat(maxReads).as("with a new handler").isBetween(portion, 5 * portion);
         advance(Duration.ofDays(1));
         finish();
         advance(Duration.ofSeconds(1));
@@ -274,10 +274,10 @@ class ReminderSchedulerTests {
         assertThat(replica.reminders().states().filter(state -> state.runner() != null))
                 .as("as many as there are threads")
                 .hasSize(2);
-        assertThat(mostReads).as("when all are due").isLessThan(5 * portion);
+        assertThat(maxReads).as("when all are due").isLessThan(5 * portion);
         submit(new ReminderCommand.Quit("t"));
         finish();
-        assertThat(mostReads).as("without a handler").isLessThan(5 * portion);
+        assertThat(maxReads).as("without a handler").isLessThan(5 * portion);
     }
 
     @Test
@@ -286,9 +286,9 @@ class ReminderSchedulerTests {
         for (int i = 0; i < Reminders.MAX_TOPICS; i++) {
             submit(new ReminderCommand.Set("t" + i, "r", state));
         }
-        assertThat(answer()).isEqualTo(CommandResult.DONE);
+        assertThat(lastResult()).isEqualTo(CommandResult.DONE);
         submit(new ReminderCommand.Set("one-more", "r", state));
-        assertThat(answer().detail()).contains("belongs in the name");
+        assertThat(lastResult().detail()).contains("belongs in the name");
     }
 
     @Test
@@ -299,20 +299,20 @@ class ReminderSchedulerTests {
             outputs.clear();
         }
         submit(new ReminderCommand.Set("t", "one-more", state));
-        assertThat(answer().outcome()).isEqualTo(CommandResult.Outcome.FULL);
+        assertThat(lastResult().outcome()).isEqualTo(CommandResult.Outcome.FULL);
         outputs.clear();
         submit(new ReminderCommand.Set("t", "r1", state));
-        assertThat(answer()).isEqualTo(CommandResult.DONE);
+        assertThat(lastResult()).isEqualTo(CommandResult.DONE);
         outputs.clear();
         submit(new ReminderCommand.Cancel("t", "r1"));
         submit(new ReminderCommand.Set("t", "one-more", state));
-        assertThat(answer()).isEqualTo(CommandResult.DONE);
+        assertThat(lastResult()).isEqualTo(CommandResult.DONE);
     }
 
-    private CommandResult answer() {
+    private CommandResult lastResult() {
         return outputs.stream()
-                .filter(PartOutput.Answered.class::isInstance)
-                .map(output -> ((PartOutput.Answered) output).answer())
+                .filter(StateOutput.CommandCompleted.class::isInstance)
+                .map(output -> ((StateOutput.CommandCompleted) output).result())
                 .reduce((one, other) -> other)
                 .orElseThrow();
     }

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Test;
 
 class RevocationCodecTests {
 
-    private static final ReplicaEntry GOOD = RevocationCodec.encode(signed(ADMIN, THIEF, 1_000, KEY, OTHER_KEY));
+    private static final ReplicaEntry VALID = RevocationCodec.encode(signed(ADMIN, THIEF, 1_000, KEY, OTHER_KEY));
 
     private static ReplicaEntry with(@Nullable ByteString value) {
-        return new ReplicaEntry(GOOD.key(), GOOD.version(), value);
+        return new ReplicaEntry(VALID.key(), VALID.version(), value);
     }
 
     private static RevocationValue.Builder value() throws Exception {
-        ByteString value = GOOD.value();
+        ByteString value = VALID.value();
         assertThat(value).isNotNull();
         return RevocationValue.parseFrom(value).toBuilder();
     }
@@ -46,7 +46,7 @@ class RevocationCodecTests {
 
     @Test
     void whatWasEncodedIsDecodedAndStillSigned() {
-        SignedRevocation revocation = RevocationCodec.decode(GOOD);
+        SignedRevocation revocation = RevocationCodec.decode(VALID);
 
         assertThat(revocation).isEqualTo(signed(ADMIN, THIEF, 1_000, KEY, OTHER_KEY));
         assertThat(revocation.isSignedFor(CLUSTER)).isTrue();
@@ -129,10 +129,10 @@ class RevocationCodecTests {
             many.addKeys(ByteString.copyFrom(new byte[32]));
         }
         assertMalformed(with(many.build().toByteString()));
-        assertMalformed(new ReplicaEntry(GOOD.key(), ByteString.copyFrom(new byte[7]), GOOD.value()));
+        assertMalformed(new ReplicaEntry(VALID.key(), ByteString.copyFrom(new byte[7]), VALID.value()));
         assertMalformed(
-                new ReplicaEntry(GOOD.key(), ByteString.copyFrom(new byte[] {-1, 0, 0, 0, 0, 0, 0, 0}), GOOD.value()));
-        assertMalformed(new ReplicaEntry(GOOD.key().substring(0, 32), GOOD.version(), GOOD.value()));
+                new ReplicaEntry(VALID.key(), ByteString.copyFrom(new byte[] {-1, 0, 0, 0, 0, 0, 0, 0}), VALID.value()));
+        assertMalformed(new ReplicaEntry(VALID.key().substring(0, 32), VALID.version(), VALID.value()));
     }
 
     /** A node that passes it on could append to it forever, and each time it would win over itself. */

@@ -22,10 +22,10 @@ class RevocationFileCodecFuzzTests {
                 .put(digest)
                 .put(input)
                 .array();
-        RevocationRegistry book = Signers.registry();
+        RevocationRegistry registry = Signers.registry();
         DecoderContract.decoded(() -> {
-                    RevocationFileCodec.decode(file, book);
-                    return book;
+                    RevocationFileCodec.decode(file, registry);
+                    return registry;
                 })
                 .ifPresent(read -> {
                     RevocationRegistry again = Signers.registry();

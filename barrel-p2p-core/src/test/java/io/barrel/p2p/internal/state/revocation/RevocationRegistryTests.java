@@ -32,7 +32,7 @@ class RevocationRegistryTests {
 
     private final PublicKey stolen = NodeIdentity.generate(new SecureRandom()).publicKey();
     private final PublicKey fresh = NodeIdentity.generate(new SecureRandom()).publicKey();
-    private final RevocationRegistry book = registry();
+    private final RevocationRegistry registry = registry();
 
     private SignedRevocation ofThief(long issuedAt) {
         return signed(ADMIN, THIEF, issuedAt, stolen.fingerprint());
@@ -40,91 +40,91 @@ class RevocationRegistryTests {
 
     @Test
     void revocationByARevokerBarsNameAndKeys() {
-        assertThat(book.add(ofThief(1), false)).isTrue();
+        assertThat(registry.add(ofThief(1), false)).isTrue();
 
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
-        assertThat(book.isKeyRevoked(stolen)).isTrue();
-        assertThat(book.isKeyRevoked(fresh)).isFalse();
-        assertThat(book.isNodeRevoked(NodeId.of("honest@b"))).isFalse();
-        assertThat(book.inForce()).isEqualTo(1);
-        assertThat(book.all()).extracting(Revocation::effect).containsExactly(Effect.IN_FORCE);
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
+        assertThat(registry.isKeyRevoked(stolen)).isTrue();
+        assertThat(registry.isKeyRevoked(fresh)).isFalse();
+        assertThat(registry.isNodeRevoked(NodeId.of("honest@b"))).isFalse();
+        assertThat(registry.inForce()).isEqualTo(1);
+        assertThat(registry.all()).extracting(Revocation::effect).containsExactly(Effect.IN_FORCE);
     }
 
     @Test
     void revocationByANonRevokerBarsNobody() {
-        assertThat(book.add(signed(STRANGER, THIEF, 1, stolen.fingerprint()), false))
+        assertThat(registry.add(signed(STRANGER, THIEF, 1, stolen.fingerprint()), false))
                 .isFalse();
 
-        assertThat(book.isNodeRevoked(THIEF)).isFalse();
-        assertThat(book.isKeyRevoked(stolen)).isFalse();
-        assertThat(book.all()).extracting(Revocation::effect).containsExactly(Effect.NOT_HONOURED);
-        assertThat(book.entries()).isEmpty();
+        assertThat(registry.isNodeRevoked(THIEF)).isFalse();
+        assertThat(registry.isKeyRevoked(stolen)).isFalse();
+        assertThat(registry.all()).extracting(Revocation::effect).containsExactly(Effect.NOT_HONOURED);
+        assertThat(registry.entries()).isEmpty();
     }
 
     @Test
     void whatThisNodeIssuesAlwaysApplies() {
-        IssuedRevocation own = book.issue(STRANGER, THIEF, List.of(), "stolen", 1);
+        IssuedRevocation local = registry.issue(STRANGER, THIEF, List.of(), "stolen", 1);
 
-        assertThat(book.add(own.signed(), true)).isTrue();
+        assertThat(registry.add(local.signed(), true)).isTrue();
 
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
-        assertThat(book.entries()).hasSize(1);
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
+        assertThat(registry.entries()).hasSize(1);
     }
 
     @Test
     void itNeverBarsTheNodeItself() {
-        assertThat(book.add(signed(ADMIN, SELF, 1), false)).isTrue();
+        assertThat(registry.add(signed(ADMIN, SELF, 1), false)).isTrue();
 
-        assertThat(book.isNodeRevoked(SELF)).isFalse();
-        assertThatIllegalArgumentException().isThrownBy(() -> book.issue(ADMIN, SELF, List.of(), "why", 1));
+        assertThat(registry.isNodeRevoked(SELF)).isFalse();
+        assertThatIllegalArgumentException().isThrownBy(() -> registry.issue(ADMIN, SELF, List.of(), "why", 1));
     }
 
     @Test
     void anOperatorsPinLiftsTheNameAndThePinnedKeyAlone() {
-        book.add(ofThief(1), false);
+        registry.add(ofThief(1), false);
 
-        assertThat(book.lift(THIEF, fresh.fingerprint())).isTrue();
+        assertThat(registry.lift(THIEF, fresh.fingerprint())).isTrue();
 
-        assertThat(book.isNodeRevoked(THIEF)).isFalse();
-        assertThat(book.isKeyRevoked(stolen)).isTrue();
-        assertThat(book.inForce()).isZero();
-        assertThat(book.all()).extracting(Revocation::effect).containsExactly(Effect.LIFTED);
+        assertThat(registry.isNodeRevoked(THIEF)).isFalse();
+        assertThat(registry.isKeyRevoked(stolen)).isTrue();
+        assertThat(registry.inForce()).isZero();
+        assertThat(registry.all()).extracting(Revocation::effect).containsExactly(Effect.LIFTED);
 
-        assertThat(book.lift(THIEF, stolen.fingerprint())).isTrue();
-        assertThat(book.isKeyRevoked(stolen)).isFalse();
-        assertThat(book.lift(THIEF, stolen.fingerprint())).isFalse();
+        assertThat(registry.lift(THIEF, stolen.fingerprint())).isTrue();
+        assertThat(registry.isKeyRevoked(stolen)).isFalse();
+        assertThat(registry.lift(THIEF, stolen.fingerprint())).isFalse();
     }
 
     @Test
     void aNewerRevocationBarsWhomAnOperatorLetIn() {
-        book.add(ofThief(1), false);
-        book.lift(THIEF, stolen.fingerprint());
+        registry.add(ofThief(1), false);
+        registry.lift(THIEF, stolen.fingerprint());
 
-        book.add(ofThief(2), false);
+        registry.add(ofThief(2), false);
 
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
-        assertThat(book.isKeyRevoked(stolen)).isTrue();
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
+        assertThat(registry.isKeyRevoked(stolen)).isTrue();
     }
 
     @Test
     void pinnedKeyIsFreeWhereverItWasBarredAndOtherNamesStayBarred() {
-        book.add(ofThief(1), false);
-        book.add(signed(ADMIN, NodeId.of("other@b"), 1, stolen.fingerprint()), false);
+        registry.add(ofThief(1), false);
+        registry.add(signed(ADMIN, NodeId.of("other@b"), 1, stolen.fingerprint()), false);
 
-        book.lift(THIEF, stolen.fingerprint());
+        registry.lift(THIEF, stolen.fingerprint());
 
-        assertThat(book.isNodeRevoked(THIEF)).isFalse();
-        assertThat(book.isKeyRevoked(stolen)).isFalse();
-        assertThat(book.isNodeRevoked(NodeId.of("other@b"))).isTrue();
+        assertThat(registry.isNodeRevoked(THIEF)).isFalse();
+        assertThat(registry.isKeyRevoked(stolen)).isFalse();
+        assertThat(registry.isNodeRevoked(NodeId.of("other@b"))).isTrue();
     }
 
     @Test
     void keyThatAnOperatorPinnedForAnotherNodeStaysFreeAfterARestart() {
-        book.add(ofThief(1), false);
-        assertThat(book.lift(NodeId.of("other@b"), stolen.fingerprint())).isTrue();
+        registry.add(ofThief(1), false);
+        assertThat(registry.lift(NodeId.of("other@b"), stolen.fingerprint())).isTrue();
 
         RevocationRegistry restored = registry();
-        RevocationFileCodec.decode(RevocationFileCodec.encode(book), restored);
+        RevocationFileCodec.decode(RevocationFileCodec.encode(registry), restored);
 
         assertThat(restored.isKeyRevoked(stolen)).isFalse();
         assertThat(restored.isNodeRevoked(THIEF)).isTrue();
@@ -133,10 +133,10 @@ class RevocationRegistryTests {
 
     @Test
     void aLaterRevocationByThisNodeBarsTheFormerKeysAsWell() {
-        book.add(book.issue(ADMIN, THIEF, List.of(KEY), "stolen", 5).signed(), true);
+        registry.add(registry.issue(ADMIN, THIEF, List.of(KEY), "stolen", 5).signed(), true);
 
         SignedRevocation later =
-                book.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3).signed();
+                registry.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3).signed();
 
         assertThat(later.keys()).containsExactly(KEY, OTHER_KEY);
         assertThat(later.issuedAt()).isEqualTo(6);
@@ -145,16 +145,16 @@ class RevocationRegistryTests {
 
     @Test
     void reasonsAreBounded() {
-        assertThatThrownBy(() -> book.issue(ADMIN, THIEF, List.of(), "", 1))
+        assertThatThrownBy(() -> registry.issue(ADMIN, THIEF, List.of(), "", 1))
                 .isInstanceOf(MalformedInputException.class);
-        assertThatThrownBy(() -> book.issue(ADMIN, THIEF, List.of(), "r".repeat(201), 1))
+        assertThatThrownBy(() -> registry.issue(ADMIN, THIEF, List.of(), "r".repeat(201), 1))
                 .isInstanceOf(MalformedInputException.class);
     }
 
     @Test
     void aRevokerIsKnownByItsKey() {
-        assertThat(book.honours(RevocationCodec.key(ADMIN.publicKey(), THIEF))).isTrue();
-        assertThat(book.honours(RevocationCodec.key(STRANGER.publicKey(), THIEF)))
+        assertThat(registry.honours(RevocationCodec.key(ADMIN.publicKey(), THIEF))).isTrue();
+        assertThat(registry.honours(RevocationCodec.key(STRANGER.publicKey(), THIEF)))
                 .isFalse();
         assertThat(fingerprint(ADMIN)).hasSize(64);
     }

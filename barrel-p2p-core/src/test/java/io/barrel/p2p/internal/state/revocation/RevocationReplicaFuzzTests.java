@@ -16,7 +16,7 @@ import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -31,21 +31,21 @@ import java.util.List;
 /** Members send arbitrary revocations; only those signed by the administrator count. */
 class RevocationReplicaFuzzTests {
 
-    private static final NodeId GOOD = NodeId.of("good@h");
+    private static final NodeId VALID = NodeId.of("good@h");
     private static final NodeId BAD = NodeId.of("bad@h");
     private static final NodeId PEER = NodeId.of("peer@h");
 
     /** The administrator revokes one of both; everybody else revokes the other, and forges it of the administrator. */
-    private static final List<ReplicaEntry> SAID = List.of(
+    private static final List<ReplicaEntry> ENTRIES = List.of(
             RevocationCodec.encode(signed(ADMIN, BAD, 1, KEY)),
             RevocationCodec.encode(signed(ADMIN, BAD, 2, KEY, OTHER_KEY)),
-            RevocationCodec.encode(signed(STRANGER, GOOD, 3, KEY)),
+            RevocationCodec.encode(signed(STRANGER, VALID, 3, KEY)),
             RevocationCodec.encode(signed(STRANGER, BAD, 4)),
-            forged(signed(ADMIN, GOOD, 5, KEY)),
+            forged(signed(ADMIN, VALID, 5, KEY)),
             forged(signed(ADMIN, BAD, 6)));
 
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
 
     /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
@@ -54,9 +54,9 @@ class RevocationReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        RevocationRegistry book = Signers.registry();
+        RevocationRegistry registry = Signers.registry();
         RevocationReplica replica =
-                new RevocationReplica(book, ReplicaConfig.DEFAULT, random, new RecordingEffects<>(outputs::add));
+                new RevocationReplica(registry, ReplicaConfig.DEFAULT, random, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         boolean inForce = false;
         long now = 0;
@@ -65,9 +65,9 @@ class RevocationReplicaFuzzTests {
             replica.handle(input(random, hostile), now);
             for (ProtocolOutput output : outputs) {
                 if (output instanceof RecordingEffects.Send send) {
-                    asked = send.message(ReplicaEnvelope.class).message();
-                } else if (output instanceof PartOutput.Emit told) {
-                    assertThat(told.event())
+                    lastSent = send.message(ReplicaEnvelope.class).message();
+                } else if (output instanceof StateOutput.Emit emitted) {
+                    assertThat(emitted.event())
                             .isInstanceOfSatisfying(
                                     NodeRevoked.class,
                                     of -> assertThat(of.node()).isEqualTo(BAD));
@@ -75,8 +75,8 @@ class RevocationReplicaFuzzTests {
                 }
             }
             outputs.clear();
-            assertThat(book.isNodeRevoked(GOOD)).isFalse();
-            assertThat(book.isNodeRevoked(BAD)).isEqualTo(inForce);
+            assertThat(registry.isNodeRevoked(VALID)).isFalse();
+            assertThat(registry.isNodeRevoked(BAD)).isEqualTo(inForce);
             assertThat(replica.size()).isEqualTo(inForce ? 1 : 0);
         }
     }
@@ -90,14 +90,14 @@ class RevocationReplicaFuzzTests {
             default ->
                 new ReplicaInput.Received(
                         PEER,
-                        DecoderContract.decoded(() -> hostile.message(asked))
-                                .flatMap(said -> said)
-                                .orElse(asked));
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
+                                .flatMap(decoded -> decoded)
+                                .orElse(lastSent));
         };
     }
 
     private static ReplicaEntry entry(FuzzedRandom random) {
-        ReplicaEntry entry = random.any(SAID);
+        ReplicaEntry entry = random.any(ENTRIES);
         return random.nextInt(8) == 0
                 ? new ReplicaEntry(entry.key(), entry.version(), ByteString.copyFrom(random.bytes(60)))
                 : entry;

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
@@ -39,8 +39,8 @@ class RevocationReplicaTests {
     private static final NodeId PEER = NodeId.of("peer@a");
 
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private final RevocationRegistry book = registry();
-    private final RevocationReplica replica = replica(book);
+    private final RevocationRegistry registry = registry();
+    private final RevocationReplica replica = replica(registry);
 
     private RevocationReplica replica(RevocationRegistry of) {
         return new RevocationReplica(
@@ -51,17 +51,17 @@ class RevocationReplicaTests {
         replica.handle(new ReplicaInput.Delta(PEER, List.of(entries)), 0);
     }
 
-    private List<NodeRevoked> told() {
+    private List<NodeRevoked> emittedEvents() {
         return outputs.stream()
-                .filter(PartOutput.Emit.class::isInstance)
-                .map(output -> (NodeRevoked) ((PartOutput.Emit) output).event())
+                .filter(StateOutput.Emit.class::isInstance)
+                .map(output -> (NodeRevoked) ((StateOutput.Emit) output).event())
                 .toList();
     }
 
     private List<Refusal> refused() {
         return outputs.stream()
-                .filter(PartOutput.Refused.class::isInstance)
-                .map(output -> ((PartOutput.Refused) output).refusal())
+                .filter(StateOutput.Refused.class::isInstance)
+                .map(output -> ((StateOutput.Refused) output).refusal())
                 .toList();
     }
 
@@ -69,8 +69,8 @@ class RevocationReplicaTests {
     void revocationByARevokerIsAcceptedAndPublished() {
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 1, KEY)));
 
-        assertThat(told()).containsExactly(new NodeRevoked(THIEF, ADMIN_NODE, "stolen"));
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
+        assertThat(emittedEvents()).containsExactly(new NodeRevoked(THIEF, ADMIN_NODE, "stolen"));
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
         assertThat(replica.size()).isEqualTo(1);
     }
 
@@ -78,35 +78,35 @@ class RevocationReplicaTests {
     void duplicateIsPublishedOnceEvenAfterAnOperatorLiftedIt() {
         ReplicaEntry entry = RevocationCodec.encode(signed(ADMIN, THIEF, 1, KEY));
         deliver(entry);
-        book.lift(THIEF, KEY);
+        registry.lift(THIEF, KEY);
 
         deliver(entry, entry);
 
-        assertThat(told()).hasSize(1);
-        assertThat(book.isNodeRevoked(THIEF)).isFalse();
+        assertThat(emittedEvents()).hasSize(1);
+        assertThat(registry.isNodeRevoked(THIEF)).isFalse();
     }
 
     @Test
     void anOlderOneByTheSameIssuerChangesNothing() {
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 2)));
-        book.lift(THIEF, KEY);
+        registry.lift(THIEF, KEY);
 
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 1, KEY)));
 
-        assertThat(book.isNodeRevoked(THIEF)).isFalse();
-        assertThat(told()).hasSize(1);
+        assertThat(registry.isNodeRevoked(THIEF)).isFalse();
+        assertThat(emittedEvents()).hasSize(1);
         assertThat(refused()).isEmpty();
     }
 
     @Test
     void aNewerOneBarsAgainWhomAnOperatorLetIn() {
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 1)));
-        book.lift(THIEF, KEY);
+        registry.lift(THIEF, KEY);
 
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 2)));
 
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
-        assertThat(told()).hasSize(2);
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
+        assertThat(emittedEvents()).hasSize(2);
     }
 
     @Test
@@ -114,7 +114,7 @@ class RevocationReplicaTests {
         deliver(forged(signed(ADMIN, THIEF, 1, KEY)));
 
         assertThat(refused()).containsExactly(Refusal.FORGED);
-        assertThat(book.all()).isEmpty();
+        assertThat(registry.all()).isEmpty();
         assertThat(replica.size()).isZero();
     }
 
@@ -133,23 +133,23 @@ class RevocationReplicaTests {
         deliver(RevocationCodec.encode(signed(STRANGER, THIEF, 1, KEY)));
 
         assertThat(outputs).isEmpty();
-        assertThat(book.all()).isEmpty();
+        assertThat(registry.all()).isEmpty();
         assertThat(replica.size()).isZero();
     }
 
     @Test
     void nonsenseAndTombstonesAreRefused() {
-        ReplicaEntry good = RevocationCodec.encode(signed(ADMIN, THIEF, 1));
-        deliver(good);
+        ReplicaEntry valid = RevocationCodec.encode(signed(ADMIN, THIEF, 1));
+        deliver(valid);
 
         deliver(
-                new ReplicaEntry(good.key(), ByteString.copyFrom(new byte[] {0, 0, 0, 0, 0, 0, 0, 9}), null),
+                new ReplicaEntry(valid.key(), ByteString.copyFrom(new byte[] {0, 0, 0, 0, 0, 0, 0, 9}), null),
                 new ReplicaEntry(
-                        good.key(), ByteString.copyFrom(new byte[] {0, 0, 0, 0, 0, 0, 0, 9}), ByteString.EMPTY),
-                new ReplicaEntry(ByteString.copyFromUtf8("short"), good.version(), good.value()));
+                        valid.key(), ByteString.copyFrom(new byte[] {0, 0, 0, 0, 0, 0, 0, 9}), ByteString.EMPTY),
+                new ReplicaEntry(ByteString.copyFromUtf8("short"), valid.version(), valid.value()));
 
         assertThat(refused()).containsExactly(Refusal.MALFORMED, Refusal.MALFORMED, Refusal.MALFORMED);
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
     }
 
     @Test
@@ -164,7 +164,7 @@ class RevocationReplicaTests {
         ReplicaEntry right = RevocationCodec.encode(signed(ADMIN, THIEF, 1));
         replica.handle(new ReplicaInput.Received(ADMIN_NODE, new ReplicaMessage.Push(1, List.of(right))), 0);
 
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
     }
 
     @Test
@@ -175,33 +175,33 @@ class RevocationReplicaTests {
         replica.handle(new ReplicaInput.Received(PEER, new ReplicaMessage.Push(1, often)), 0);
 
         assertThat(refused()).isEmpty();
-        assertThat(told()).hasSize(1);
+        assertThat(emittedEvents()).hasSize(1);
     }
 
     @Test
     void whatThisNodeIssuesIsBroadcast() {
-        replica.handle(new StateInput.Execute(new Revoke(book.issue(STRANGER, THIEF, List.of(KEY), "stolen", 1))), 0);
+        replica.handle(new StateInput.Execute(new Revoke(registry.issue(STRANGER, THIEF, List.of(KEY), "stolen", 1))), 0);
 
-        assertThat(told()).containsExactly(new NodeRevoked(THIEF, SELF, "stolen"));
+        assertThat(emittedEvents()).containsExactly(new NodeRevoked(THIEF, SELF, "stolen"));
         assertThat(outputs)
                 .filteredOn(ReplicaOutput.Broadcast.class::isInstance)
                 .hasSize(1);
-        assertThat(book.isNodeRevoked(THIEF)).isTrue();
+        assertThat(registry.isNodeRevoked(THIEF)).isTrue();
     }
 
     @Test
     void revocationOfThisNodeIsPublishedButDoesNotBarIt() {
         deliver(RevocationCodec.encode(signed(ADMIN, SELF, 1)));
 
-        assertThat(told()).containsExactly(new NodeRevoked(SELF, ADMIN_NODE, "stolen"));
-        assertThat(book.isNodeRevoked(SELF)).isFalse();
+        assertThat(emittedEvents()).containsExactly(new NodeRevoked(SELF, ADMIN_NODE, "stolen"));
+        assertThat(registry.isNodeRevoked(SELF)).isFalse();
     }
 
     @Test
     void restartedReplicaMatchesTheRegistry() {
         deliver(RevocationCodec.encode(signed(ADMIN, THIEF, 1)));
 
-        assertThat(replica(book).digest()).isEqualTo(replica.digest());
+        assertThat(replica(registry).digest()).isEqualTo(replica.digest());
     }
 
     /** Of each issuer and node the latest stays, in whatever order and however often they come. */
@@ -220,12 +220,12 @@ class RevocationReplicaTests {
         RevocationRegistry other = new RevocationRegistry(
                 SELF, CLUSTER, List.of(Signers.fingerprint(ADMIN), Signers.fingerprint(STRANGER)));
         RevocationReplica inOrder = replica(one);
-        RevocationReplica inDisorder = replica(other);
+        RevocationReplica outOfOrder = replica(other);
 
         entries.forEach(entry -> inOrder.handle(new ReplicaInput.Delta(PEER, List.of(entry)), 0));
-        shuffled.forEach(entry -> inDisorder.handle(new ReplicaInput.Delta(PEER, List.of(entry)), 0));
+        shuffled.forEach(entry -> outOfOrder.handle(new ReplicaInput.Delta(PEER, List.of(entry)), 0));
 
-        assertThat(inDisorder.digest()).isEqualTo(inOrder.digest());
+        assertThat(outOfOrder.digest()).isEqualTo(inOrder.digest());
         assertThat(other.all()).isEqualTo(one.all());
         assertThat(one.all()).hasSize(6);
     }

@@ -28,8 +28,8 @@ class NodeNamesTests {
         ",           node-0a1b2c3d@h,       billing-99ffee00@h,"
     })
     void applicationIsReadFromANameOnlyIfThereIsNoDoubt(
-            @Nullable String own, String self, String other, @Nullable String expected) {
-        assertThat(NodeNames.scopeOf(NodeId.of(other), NodeId.of(self), Scope.of(own, own)))
+            @Nullable String local, String self, String other, @Nullable String expected) {
+        assertThat(NodeNames.scopeOf(NodeId.of(other), NodeId.of(self), Scope.of(local, local)))
                 .isEqualTo(Scope.of(expected, null));
     }
 }

@@ -57,25 +57,25 @@ class ServiceCodecTests {
     void laterIncarnationWinsAndThenTheLaterTimestamp() {
         ReplicaEntry old = ServiceCodec.encode(new ServiceEntry("s", NODE, 7, 99, true, Map.of(), 0));
         ReplicaEntry later = ServiceCodec.encode(new ServiceEntry("s", NODE, 7, 100, false, Map.of(), 0));
-        ReplicaEntry reborn = ServiceCodec.encode(new ServiceEntry("s", NODE, 8, 1, true, Map.of(), 0));
+        ReplicaEntry reincarnated = ServiceCodec.encode(new ServiceEntry("s", NODE, 8, 1, true, Map.of(), 0));
         assertThat(old).isLessThan(later);
-        assertThat(later).isLessThan(reborn);
+        assertThat(later).isLessThan(reincarnated);
     }
 
     @Test
     void whatIsNoServiceIsRefused() {
-        ReplicaEntry good = ServiceCodec.encode(entry("s", Map.of()));
-        ByteString value = good.value();
-        refuses(ByteString.copyFromUtf8("no separator"), good.version(), value);
-        refuses(ByteString.copyFromUtf8("\0n@h"), good.version(), value);
-        refuses(ByteString.copyFromUtf8("s\0no node"), good.version(), value);
-        refuses(ByteString.copyFromUtf8("x".repeat(201) + "\0n@h"), good.version(), value);
-        refuses(good.key(), good.version().substring(1), value);
+        ReplicaEntry valid = ServiceCodec.encode(entry("s", Map.of()));
+        ByteString value = valid.value();
+        refuses(ByteString.copyFromUtf8("no separator"), valid.version(), value);
+        refuses(ByteString.copyFromUtf8("\0n@h"), valid.version(), value);
+        refuses(ByteString.copyFromUtf8("s\0no node"), valid.version(), value);
+        refuses(ByteString.copyFromUtf8("x".repeat(201) + "\0n@h"), valid.version(), value);
+        refuses(valid.key(), valid.version().substring(1), value);
         refuses(
-                good.key(),
-                ByteString.copyFrom(new byte[] {-1}).concat(good.version().substring(1)),
+                valid.key(),
+                ByteString.copyFrom(new byte[] {-1}).concat(valid.version().substring(1)),
                 value);
-        refuses(good.key(), good.version(), ByteString.copyFromUtf8("junk"));
+        refuses(valid.key(), valid.version(), ByteString.copyFromUtf8("junk"));
         ReplicaEntry large = ServiceCodec.encode(entry("s", Map.of("k", "v".repeat(ServiceRegistry.MAX_METADATA))));
         refuses(large.key(), large.version(), large.value());
     }

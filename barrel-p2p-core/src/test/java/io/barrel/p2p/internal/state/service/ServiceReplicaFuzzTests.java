@@ -12,7 +12,7 @@ import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -38,7 +38,7 @@ import java.util.Set;
 class ServiceReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
-    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"), NodeId.of("z@h"));
     private static final List<String> SERVICES = List.of("a", "b", "c");
@@ -46,7 +46,7 @@ class ServiceReplicaFuzzTests {
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final Set<String> offered = new HashSet<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
-    private ReplicaMessage asked = FuzzedReplica.none();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
 
     /** One object of the class gets every input: the state of one run is in another. */
@@ -56,11 +56,11 @@ class ServiceReplicaFuzzTests {
     }
 
     private void play(FuzzedRandom random) {
-        roster.put(SELF, new MemberLiveness(LIFE, true, false));
+        roster.put(SELF, new MemberLiveness(INCARNATION, true, false));
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ServiceReplica replica = new ServiceReplica(
                 ReplicaConfig.DEFAULT,
-                new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random),
+                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
@@ -87,7 +87,7 @@ class ServiceReplicaFuzzTests {
                 if (random.nextInt(4) == 0) {
                     roster.remove(peer);
                 } else {
-                    roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                    roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 }
                 yield new StateInput.MemberChanged(peer);
             }
@@ -98,31 +98,31 @@ class ServiceReplicaFuzzTests {
             default ->
                 new ReplicaInput.Received(
                         peer,
-                        DecoderContract.decoded(() -> hostile.message(asked))
-                                .flatMap(said -> said)
-                                .orElse(asked));
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
+                                .flatMap(decoded -> decoded)
+                                .orElse(lastSent));
         };
     }
 
     private void check(ServiceView view) {
         for (ProtocolOutput output : outputs) {
             if (output instanceof RecordingEffects.Send send) {
-                asked = send.message(ReplicaEnvelope.class).message();
-                ReplicaFrame frame = new ReplicaFrame("r", asked);
+                lastSent = send.message(ReplicaEnvelope.class).message();
+                ReplicaFrame frame = new ReplicaFrame("r", lastSent);
                 assertThat(ReplicaCodec.decode(ReplicaCodec.encode(frame))).contains(frame);
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 assertThat(broadcast.entries())
                         .allSatisfy(entry ->
                                 assertThat(ServiceCodec.decode(entry).node()).isEqualTo(SELF));
-            } else if (output instanceof PartOutput.Emit emit && emit.event() instanceof ServiceRegistered event) {
+            } else if (output instanceof StateOutput.Emit emit && emit.event() instanceof ServiceRegistered event) {
                 assertThat(SERVICES).contains(event.service());
             }
         }
         outputs.clear();
         for (String service : view.services()) {
             for (ServiceInstance instance : view.lookup(service)) {
-                MemberLiveness standing = roster.get(instance.node());
-                assertThat(instance.node().equals(SELF) || (standing != null && standing.present()))
+                MemberLiveness liveness = roster.get(instance.node());
+                assertThat(instance.node().equals(SELF) || (liveness != null && liveness.present()))
                         .as("%s of %s is shown", service, instance.node())
                         .isTrue();
             }
@@ -138,16 +138,16 @@ class ServiceReplicaFuzzTests {
     private static ReplicaEntry entry(FuzzedRandom random) {
         NodeId node = random.any(NODES);
         // A later incarnation of this node itself is an update that the roster gets first, and supersedes.
-        long life = random.nextInt(8) == 0 ? random.nextLong() : LIFE + random.nextInt(3);
-        ServiceEntry said = new ServiceEntry(
+        long incarnation = random.nextInt(8) == 0 ? random.nextLong() : INCARNATION + random.nextInt(3);
+        ServiceEntry decoded = new ServiceEntry(
                 random.any(SERVICES),
                 node,
-                node.equals(SELF) ? Math.min(life, LIFE) : life,
+                node.equals(SELF) ? Math.min(incarnation, INCARNATION) : incarnation,
                 ((EPOCH + random.nextInt(200_000)) << 16) + random.nextInt(3),
                 random.nextBoolean(),
                 Map.of(),
                 random.nextInt(8) == 0 ? random.nextLong() : EPOCH);
-        ReplicaEntry entry = ServiceCodec.encode(said);
+        ReplicaEntry entry = ServiceCodec.encode(decoded);
         return random.nextInt(8) == 0
                 ? new ReplicaEntry(entry.key(), entry.version(), ByteString.copyFrom(random.bytes(40)))
                 : entry;

@@ -8,7 +8,7 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
@@ -33,7 +33,7 @@ class ServiceReplicaTests {
     private static final long EPOCH = 1_700_000_000_000L;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final NodeId X = NodeId.of("x@h");
-    private static final long LIFE = timestamp(EPOCH - 3_600_000);
+    private static final long INCARNATION = timestamp(EPOCH - 3_600_000);
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
@@ -42,7 +42,7 @@ class ServiceReplicaTests {
             ReplicaConfig.DEFAULT,
             new StatePorts(
                     SELF,
-                    LIFE,
+                    INCARNATION,
                     new HybridClock(() -> wall, Duration.ofMinutes(1)),
                     () -> wall,
                     () -> false,
@@ -58,9 +58,9 @@ class ServiceReplicaTests {
         replica.handle(input, wall - EPOCH);
     }
 
-    private void receive(NodeId owner, long life, long stamp, boolean offered) {
+    private void receive(NodeId owner, long incarnation, long timestamp, boolean offered) {
         ReplicaEntry entry = ServiceCodec.encode(
-                new ServiceEntry("prices", owner, life, stamp, offered, Map.of(), offered ? EPOCH : 0));
+                new ServiceEntry("prices", owner, incarnation, timestamp, offered, Map.of(), offered ? EPOCH : 0));
         handle(new ReplicaInput.Delta(owner, List.of(entry)));
     }
 
@@ -74,13 +74,13 @@ class ServiceReplicaTests {
 
     private List<Object> events() {
         return outputs.stream()
-                .filter(PartOutput.Emit.class::isInstance)
-                .map(output -> (Object) ((PartOutput.Emit) output).event())
+                .filter(StateOutput.Emit.class::isInstance)
+                .map(output -> (Object) ((StateOutput.Emit) output).event())
                 .toList();
     }
 
-    private void member(NodeId node, long life, boolean present) {
-        roster.put(node, new MemberLiveness(life, present, false));
+    private void member(NodeId node, long incarnation, boolean present) {
+        roster.put(node, new MemberLiveness(incarnation, present, false));
         handle(new StateInput.MemberChanged(node));
     }
 
@@ -92,8 +92,8 @@ class ServiceReplicaTests {
 
     @Test
     void ownServicesAreBroadcastOnceAndComeFirst() {
-        member(X, LIFE, true);
-        receive(X, LIFE, timestamp(EPOCH), true);
+        member(X, INCARNATION, true);
+        receive(X, INCARNATION, timestamp(EPOCH), true);
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of())));
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of())));
         assertThat(submitted()).hasSize(1);
@@ -102,22 +102,22 @@ class ServiceReplicaTests {
 
     @Test
     void serviceOfAMemberTheRosterDoesNotKnowYetWaitsForIt() {
-        receive(X, LIFE, timestamp(EPOCH), true);
+        receive(X, INCARNATION, timestamp(EPOCH), true);
         assertThat(lookup()).isEmpty();
-        member(X, LIFE, true);
+        member(X, INCARNATION, true);
         assertThat(lookup()).containsExactly(X);
         assertThat(events()).containsExactly(new ServiceRegistered("prices", X));
     }
 
     @Test
     void serviceFollowsTheLivenessOfItsMember() {
-        member(X, LIFE, true);
-        receive(X, LIFE, timestamp(EPOCH), true);
-        member(X, LIFE, false);
+        member(X, INCARNATION, true);
+        receive(X, INCARNATION, timestamp(EPOCH), true);
+        member(X, INCARNATION, false);
         assertThat(lookup()).isEmpty();
-        member(X, LIFE, true);
+        member(X, INCARNATION, true);
         assertThat(lookup()).containsExactly(X);
-        member(X, LIFE + 1, true);
+        member(X, INCARNATION + 1, true);
         assertThat(lookup()).isEmpty();
         assertThat(events())
                 .containsExactly(
@@ -129,41 +129,41 @@ class ServiceReplicaTests {
 
     @Test
     void manyServicesOfAMemberAreHiddenInBatches() {
-        member(X, LIFE, true);
+        member(X, INCARNATION, true);
         int many = 2 * ServiceReplica.BATCH_SIZE + 1;
         for (int i = 0; i < many; i++) {
-            ServiceEntry entry = new ServiceEntry("service-" + i, X, LIFE, timestamp(EPOCH), true, Map.of(), EPOCH);
+            ServiceEntry entry = new ServiceEntry("service-" + i, X, INCARNATION, timestamp(EPOCH), true, Map.of(), EPOCH);
             handle(new ReplicaInput.Delta(X, List.of(ServiceCodec.encode(entry))));
         }
         outputs.clear();
 
-        member(X, LIFE, false);
+        member(X, INCARNATION, false);
         assertThat(replica.view().size()).isEqualTo(many - ServiceReplica.BATCH_SIZE);
         assertThat(outputs)
-                .contains(new PartOutput.Wake(ServiceReplica.BATCH_DELAY_MILLIS))
-                .doesNotContain(new PartOutput.Wake(0));
+                .contains(new StateOutput.ScheduleWakeUp(ServiceReplica.BATCH_DELAY_MILLIS))
+                .doesNotContain(new StateOutput.ScheduleWakeUp(0));
 
         handle(new StateInput.WakeUp());
         outputs.clear();
         handle(new StateInput.WakeUp());
         assertThat(replica.view().size()).isZero();
-        assertThat(outputs).doesNotContain(new PartOutput.Wake(ServiceReplica.BATCH_DELAY_MILLIS));
+        assertThat(outputs).doesNotContain(new StateOutput.ScheduleWakeUp(ServiceReplica.BATCH_DELAY_MILLIS));
     }
 
     @Test
     void entryOfAnEarlierIncarnationIsIgnored() {
-        member(X, LIFE + 1, true);
-        receive(X, LIFE, timestamp(EPOCH), true);
+        member(X, INCARNATION + 1, true);
+        receive(X, INCARNATION, timestamp(EPOCH), true);
         assertThat(replica.digest()).isZero();
     }
 
     @Test
     void servicesOfAMemberThatStaysUnknownAreForgotten() {
-        receive(X, LIFE, timestamp(EPOCH), true);
+        receive(X, INCARNATION, timestamp(EPOCH), true);
         wall += 61_000;
         handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
         assertThat(replica.digest()).isZero();
-        receive(X, LIFE, timestamp(wall), true);
+        receive(X, INCARNATION, timestamp(wall), true);
         assertThat(replica.digest()).isZero();
         receive(X, timestamp(wall), timestamp(wall), true);
         assertThat(replica.digest()).isNotZero();
@@ -180,13 +180,13 @@ class ServiceReplicaTests {
 
     @Test
     void timestampsTooFarAheadAreRefused() {
-        member(X, LIFE, true);
-        receive(X, LIFE, timestamp(EPOCH + 61_000), true);
+        member(X, INCARNATION, true);
+        receive(X, INCARNATION, timestamp(EPOCH + 61_000), true);
         receive(X, timestamp(EPOCH + 61_000), timestamp(EPOCH), true);
         assertThat(lookup()).isEmpty();
         assertThat(outputs)
-                .filteredOn(PartOutput.Refused.class::isInstance)
-                .extracting(output -> ((PartOutput.Refused) output).refusal())
+                .filteredOn(StateOutput.Refused.class::isInstance)
+                .extracting(output -> ((StateOutput.Refused) output).refusal())
                 .containsExactly(Refusal.CLOCK_SKEW, Refusal.CLOCK_SKEW);
     }
 
@@ -195,7 +195,7 @@ class ServiceReplicaTests {
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of("k", "v"))));
         outputs.clear();
         // No node may broadcast it; anti-entropy brings it all the same.
-        receive(SELF, LIFE, timestamp(EPOCH + 30_000), false);
+        receive(SELF, INCARNATION, timestamp(EPOCH + 30_000), false);
         assertThat(submitted()).singleElement().satisfies(entry -> {
             assertThat(entry.offered()).isTrue();
             assertThat(entry.metadata()).containsEntry("k", "v");
@@ -206,7 +206,7 @@ class ServiceReplicaTests {
 
     @Test
     void serviceThisNodeNeverOfferedIsTakenBack() {
-        receive(SELF, LIFE, timestamp(EPOCH + 30_000), true);
+        receive(SELF, INCARNATION, timestamp(EPOCH + 30_000), true);
         assertThat(submitted())
                 .singleElement()
                 .satisfies(entry -> assertThat(entry.offered()).isFalse());
@@ -217,10 +217,10 @@ class ServiceReplicaTests {
     void newIncarnationRepublishesAllServices() {
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of())));
         outputs.clear();
-        handle(new StateInput.IncarnationChanged(LIFE + 5, false));
+        handle(new StateInput.IncarnationChanged(INCARNATION + 5, false));
         assertThat(submitted())
                 .singleElement()
-                .satisfies(entry -> assertThat(entry.incarnation()).isEqualTo(LIFE + 5));
+                .satisfies(entry -> assertThat(entry.incarnation()).isEqualTo(INCARNATION + 5));
         assertThat(lookup()).containsExactly(SELF);
         assertThat(events()).isEmpty();
     }
@@ -229,10 +229,10 @@ class ServiceReplicaTests {
     void nodeKnownByALaterIncarnationMustSupersedeIt() {
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of())));
         ReplicaEntry later = ServiceCodec.encode(
-                new ServiceEntry("prices", SELF, LIFE + 5, timestamp(EPOCH), true, Map.of(), EPOCH));
+                new ServiceEntry("prices", SELF, INCARNATION + 5, timestamp(EPOCH), true, Map.of(), EPOCH));
         handle(new ReplicaInput.Delta(SELF, List.of(later)));
 
-        assertThat(outputs).contains(new PartOutput.KnownLater(LIFE + 5));
+        assertThat(outputs).contains(new StateOutput.LaterIncarnationSeen(INCARNATION + 5));
     }
 
     @Test

@@ -172,17 +172,17 @@ class FinishedReminders {
         System.out.println(
                 "hour, most tombstones, horizon in minutes at least, entries compared, MiB of heap for both");
         for (int hour = 1; hour <= Integer.getInteger("day.hours", 24); hour++) {
-            int most = 0;
+            int maxTombstones = 0;
             long horizon = Long.MAX_VALUE;
             compared = 0;
             for (int i = 0; i < HOUR; i++) {
                 second(EACH_SECOND);
-                most = Math.max(most, view.tombstones());
+                maxTombstones = Math.max(maxTombstones, view.tombstones());
                 horizon = Math.min(horizon, EPOCH + now - view.horizon());
             }
             String back = view.horizon() == 0 ? "none" : String.valueOf(horizon / 60_000);
-            System.out.println(hour + ", " + most + ", " + back + ", " + compared + ", " + (heap() >> 20));
-            assertThat(most).isLessThanOrEqualTo(SyncPorts.MAX_TOMBSTONES + 2 * EACH_SECOND);
+            System.out.println(hour + ", " + maxTombstones + ", " + back + ", " + compared + ", " + (heap() >> 20));
+            assertThat(maxTombstones).isLessThanOrEqualTo(SyncPorts.MAX_TOMBSTONES + 2 * EACH_SECOND);
             assertThat(view.memory().used()).isZero();
         }
         IntStream.range(0, HOUR / 4).forEach(i -> second(0));

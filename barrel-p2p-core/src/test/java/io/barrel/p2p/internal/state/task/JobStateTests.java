@@ -16,7 +16,7 @@ class JobStateTests {
     private static final RunResult FAILED = new RunResult(RunResult.Kind.FAILED, "no luck");
     private static final TaskDefinition DECLARATION = new TaskDefinition("every:PT1M", Missed.ONCE, 0, 12);
 
-    private final JobState begun = JobState.newJob(DECLARATION)
+    private final JobState started = JobState.newJob(DECLARATION)
             .planned(new TickPlan(TICK - 60_000, TICK, TICK + 60_000, 2))
             .started(NODE, 0);
 
@@ -46,7 +46,7 @@ class JobStateTests {
 
     @Test
     void pauseIsNoLongerThanThePeriodIfTicksMayBeMissed() {
-        JobState state = begun;
+        JobState state = started;
         for (int attempt = 1; attempt < 11; attempt++) {
             state = state.ended(NODE, FAILED, TICK).started(NODE, 0);
         }
@@ -56,21 +56,21 @@ class JobStateTests {
 
     @Test
     void requeuedRunIsRetriedAtOnceAndCountsNoAttempt() {
-        JobState back = begun.ended(NODE, RunResult.REQUEUED, TICK + 5);
+        JobState back = started.ended(NODE, RunResult.REQUEUED, TICK + 5);
         assertThat(back.isAwaitingRetry()).isTrue();
         assertThat(back.due()).isEqualTo(TICK + 5);
-        assertThat(back.started(NODE, 0).occurrence()).isEqualTo(begun.occurrence());
+        assertThat(back.started(NODE, 0).occurrence()).isEqualTo(started.occurrence());
     }
 
     @Test
     void runEndsWithItsResultOrWithItsNode() {
-        JobState failed = begun.ended(NODE, FAILED, TICK + 5);
-        assertThat(failed.endedSince(begun, TICK + 9)).isNotNull().isEqualTo(failed.last());
+        JobState failed = started.ended(NODE, FAILED, TICK + 5);
+        assertThat(failed.endedSince(started, TICK + 9)).isNotNull().isEqualTo(failed.last());
         assertThat(failed.started(NODE, 0).endedSince(failed, TICK + 9)).isNull();
-        assertThat(begun.ended(NODE, RunResult.REQUEUED, TICK + 5).endedSince(begun, TICK + 9))
+        assertThat(started.ended(NODE, RunResult.REQUEUED, TICK + 5).endedSince(started, TICK + 9))
                 .isNull();
-        JobState elsewhere = begun.orphaned(NODE, TICK + 7_000).started(NODE, 0);
-        assertThat(elsewhere.endedSince(begun, TICK + 7_000)).isNotNull().satisfies(run -> {
+        JobState elsewhere = started.orphaned(NODE, TICK + 7_000).started(NODE, 0);
+        assertThat(elsewhere.endedSince(started, TICK + 7_000)).isNotNull().satisfies(run -> {
             assertThat(run.error()).hasValue("its node died during the run");
             assertThat(run.took()).isEqualTo(Duration.ofSeconds(7));
         });
@@ -80,7 +80,7 @@ class JobStateTests {
 
     @Test
     void occurrenceIsGivenUpWithTheThirdDeath() {
-        JobState twice = begun.orphaned(NODE, TICK).started(NODE, 0).orphaned(NODE, TICK);
+        JobState twice = started.orphaned(NODE, TICK).started(NODE, 0).orphaned(NODE, TICK);
         assertThat(twice.isAwaitingRetry()).isTrue();
         JobState thrice = twice.started(NODE, 0).orphaned(NODE, TICK);
         assertThat(thrice.due()).isEqualTo(TICK + 60_000);
@@ -90,21 +90,21 @@ class JobStateTests {
     @Test
     void otherRecurrenceBeginsAfterWhatRunsAndOtherOptionsChangeNoTick() {
         TaskDefinition hourly = new TaskDefinition("every:PT1H", Missed.ONCE, 0, 12);
-        JobState ended = Redefinition.declared(begun, hourly, TICK).ended(NODE, RunResult.DONE, TICK + 9);
+        JobState ended = Redefinition.declared(started, hourly, TICK).ended(NODE, RunResult.DONE, TICK + 9);
         assertThat(ended.due()).as("unknown").isZero();
         assertThat(ended.previous()).isEqualTo(TICK);
         long later = TICK + 10_800_000;
-        assertThat(Redefinition.declared(begun, hourly, later)
+        assertThat(Redefinition.declared(started, hourly, later)
                         .ended(NODE, RunResult.DONE, later + 9)
                         .control()
                         .previousRecurrence())
                 .as("ticks before the change are those of the former recurrence")
                 .isEqualTo(
-                        new PreviousRecurrence("every:PT1M", begun.occurrence().following(), later));
-        JobState putBack = Redefinition.declared(begun.ended(NODE, RunResult.REQUEUED, TICK + 5), hourly, TICK + 9);
+                        new PreviousRecurrence("every:PT1M", started.occurrence().following(), later));
+        JobState putBack = Redefinition.declared(started.ended(NODE, RunResult.REQUEUED, TICK + 5), hourly, TICK + 9);
         assertThat(putBack.isAwaitingRetry()).isTrue();
         assertThat(putBack.occurrence().scheduledFor()).isEqualTo(TICK);
         TaskDefinition patient = new TaskDefinition("every:PT1M", Missed.ALL, 5, 1);
-        assertThat(Redefinition.declared(begun, patient, TICK).occurrence()).isEqualTo(begun.occurrence());
+        assertThat(Redefinition.declared(started, patient, TICK).occurrence()).isEqualTo(started.occurrence());
     }
 }

@@ -13,7 +13,7 @@ import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
@@ -46,7 +46,7 @@ import java.util.Set;
 class ReminderSchedulerFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
-    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> NAMES = List.of("a", "b", "c", "d");
@@ -58,7 +58,7 @@ class ReminderSchedulerFuzzTests {
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
-    private final Map<String, ReminderPlanRequest> asked = new HashMap<>();
+    private final Map<String, ReminderPlanRequest> planRequests = new HashMap<>();
     private long wall = EPOCH;
     private long now;
 
@@ -69,7 +69,7 @@ class ReminderSchedulerFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
+        StatePorts ports = new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
                 GroupScopes.NONE,
@@ -114,24 +114,24 @@ class ReminderSchedulerFuzzTests {
                         new SeatNotice.Granted("reminder:" + topic, ReminderTopic.seat(name), new Fence(1, SELF)));
             }
             case 5 -> {
-                roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
             case 6 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8 -> new ReplicaInput.Delta(peer, List.of(entry(random, topic, name)));
             case 9 -> {
-                ReminderPlanRequest question = asked.remove(key);
-                yield question == null
+                ReminderPlanRequest request = planRequests.remove(key);
+                yield request == null
                         ? new StateInput.WakeUp()
                         : new StateInput.Execute(new ReminderCommand.Planned(
                                 topic,
                                 name,
-                                question.after(),
+                                request.after(),
                                 random.nextInt(4) == 0
                                         ? null
                                         : TickPlan.of(
-                                                RECURRENCE, JobOptions.DEFAULT, question.after(), question.now())));
+                                                RECURRENCE, JobOptions.DEFAULT, request.after(), request.now())));
             }
             case 10, 11 -> {
                 TaskNotice.Run run = runs.remove(key);
@@ -142,8 +142,8 @@ class ReminderSchedulerFuzzTests {
                         : new StateInput.Execute(new ReminderCommand.Ended(
                                 topic,
                                 name,
-                                run.turn().scheduledFor(),
-                                run.turn().attempt(),
+                                run.occurrence().scheduledFor(),
+                                run.occurrence().attempt(),
                                 result));
             }
             case 12 -> new StateInput.Execute(new ReminderCommand.Cancel(topic, name));
@@ -172,9 +172,9 @@ class ReminderSchedulerFuzzTests {
 
     private void check() {
         for (ProtocolOutput output : List.copyOf(outputs)) {
-            if (output instanceof PartOutput.Notify notify) {
-                if (notify.notice() instanceof ReminderPlanRequest question) {
-                    asked.put(question.topic() + "/" + question.name(), question);
+            if (output instanceof StateOutput.Notify notify) {
+                if (notify.notice() instanceof ReminderPlanRequest request) {
+                    planRequests.put(request.topic() + "/" + request.name(), request);
                 } else if (notify.notice() instanceof TaskNotice.Run run) {
                     assertThat(held).as("who has the seat").contains(seat(run.topic(), run.name()));
                     assertThat(runs.put(run.topic() + "/" + run.name(), run))
@@ -189,7 +189,7 @@ class ReminderSchedulerFuzzTests {
 
     private ReplicaEntry entry(FuzzedRandom random, String topic, String name) {
         long time = EPOCH + random.nextInt(400_000);
-        RunOwner runner = new RunOwner(random.any(NODES), LIFE + random.nextInt(3), time);
+        RunOwner runner = new RunOwner(random.any(NODES), INCARNATION + random.nextInt(3), time);
         JobState state = new JobState(
                 new TaskDefinition(random.nextBoolean() ? "" : RECURRENCE.text(), Missed.ONCE, random.nextInt(2), 2),
                 time,

@@ -114,19 +114,19 @@ class ReminderTests {
     @Test
     void reminderFiredEarlyDoesNotFireAgainAtItsTime() {
         JobState state = Reminder.in(Duration.ofHours(1)).state(NOW);
-        assertThat(state.firedNow(NOW + 1)).isNotNull().satisfies(hurried -> {
-            assertThat(hurried.due()).isEqualTo(NOW + 1);
-            JobState begun = hurried.started(NODE, 0);
-            assertThat(begun.occurrence().scheduledFor()).isEqualTo(state.due());
-            assertThat(begun.ended(NODE, RunResult.DONE, NOW + 2).isFinished()).isTrue();
+        assertThat(state.firedNow(NOW + 1)).isNotNull().satisfies(fired -> {
+            assertThat(fired.due()).isEqualTo(NOW + 1);
+            JobState started = fired.started(NODE, 0);
+            assertThat(started.occurrence().scheduledFor()).isEqualTo(state.due());
+            assertThat(started.ended(NODE, RunResult.DONE, NOW + 2).isFinished()).isTrue();
         });
     }
 
     @Test
     void recurringReminderFiredEarlyKeepsItsNextTime() {
         JobState state = Reminder.every(Duration.ofHours(1)).state(NOW);
-        JobState hurried = state.firedNow(NOW + 1);
-        assertThat(hurried)
+        JobState fired = state.firedNow(NOW + 1);
+        assertThat(fired)
                 .isNotNull()
                 .satisfies(at -> assertThat(at.started(NODE, 0)
                                 .ended(NODE, RunResult.DONE, NOW + 2)

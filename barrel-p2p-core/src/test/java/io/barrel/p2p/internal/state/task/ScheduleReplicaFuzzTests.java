@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.task;
 
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.api.FuzzedDataProvider;
@@ -14,7 +15,7 @@ import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -49,7 +50,7 @@ import java.util.Set;
 class ScheduleReplicaFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
-    private static final long LIFE = (EPOCH - 3_600_000) << 16;
+    private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
     private static final List<String> JOBS = List.of("a", "b", "c");
@@ -61,8 +62,8 @@ class ScheduleReplicaFuzzTests {
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
-    private final Map<String, ScheduleNotice.PlanRequested> asked = new HashMap<>();
-    private ReplicaMessage said = FuzzedReplica.none();
+    private final Map<String, ScheduleNotice.PlanRequested> planRequests = new HashMap<>();
+    private ReplicaMessage lastSent = FuzzedReplica.none();
     private long wall = EPOCH;
     private long now;
 
@@ -74,7 +75,7 @@ class ScheduleReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(SELF, LIFE, clock, () -> wall, () -> false, roster::get, random);
+        StatePorts ports = new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
                 GroupScopes.NONE,
@@ -120,23 +121,23 @@ class ScheduleReplicaFuzzTests {
                         new SeatNotice.Lost("job:" + job, 0, new Fence(1, SELF), LossReason.OUTBID));
             }
             case 5 -> {
-                roster.put(peer, new MemberLiveness(LIFE + random.nextInt(3), random.nextBoolean(), false));
+                roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
                 yield new StateInput.MemberChanged(peer);
             }
             case 6 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
             case 8, 9 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
             case 10 -> {
-                ScheduleNotice.PlanRequested question = asked.remove(job);
-                yield question == null
+                ScheduleNotice.PlanRequested request = planRequests.remove(job);
+                yield request == null
                         ? new StateInput.WakeUp()
                         : new StateInput.Execute(new ScheduleCommand.Planned(
                                 job,
-                                question.after(),
+                                request.after(),
                                 random.nextInt(4) == 0
                                         ? null
                                         : TickPlan.of(
-                                                RECURRENCE, JobOptions.DEFAULT, question.after(), question.now())));
+                                                RECURRENCE, JobOptions.DEFAULT, request.after(), request.now())));
             }
             case 11 -> {
                 TaskNotice.Run run = runs.remove(job);
@@ -145,7 +146,7 @@ class ScheduleReplicaFuzzTests {
                 yield run == null
                         ? new StateInput.WakeUp()
                         : new StateInput.Execute(new ScheduleCommand.Ended(
-                                job, run.turn().scheduledFor(), run.turn().attempt(), result));
+                                job, run.occurrence().scheduledFor(), run.occurrence().attempt(), result));
             }
             case 12 ->
                 random.any(List.of(
@@ -156,30 +157,30 @@ class ScheduleReplicaFuzzTests {
             default ->
                 new ReplicaInput.Received(
                         peer,
-                        DecoderContract.decoded(() -> hostile.message(said))
+                        DecoderContract.decoded(() -> hostile.message(lastSent))
                                 .flatMap(message -> message)
-                                .orElse(said));
+                                .orElse(lastSent));
         };
     }
 
     private void check(ScheduleReplica replica) {
         for (ProtocolOutput output : List.copyOf(outputs)) {
             if (output instanceof RecordingEffects.Send send) {
-                said = send.message(ReplicaEnvelope.class).message();
+                lastSent = send.message(ReplicaEnvelope.class).message();
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 assertThat(broadcast.entries())
                         .allSatisfy(entry ->
                                 assertThat(ScheduleCodec.decode(entry).writer()).isEqualTo(SELF));
-            } else if (output instanceof PartOutput.Notify notify) {
+            } else if (output instanceof StateOutput.Notify notify) {
                 notified(notify, replica);
             }
         }
         outputs.clear();
     }
 
-    private void notified(PartOutput.Notify notify, ScheduleReplica replica) {
-        if (notify.notice() instanceof ScheduleNotice.PlanRequested question) {
-            asked.put(question.job(), question);
+    private void notified(StateOutput.Notify notify, ScheduleReplica replica) {
+        if (notify.notice() instanceof ScheduleNotice.PlanRequested request) {
+            planRequests.put(request.job(), request);
         } else if (notify.notice() instanceof TaskNotice.Run run) {
             assertThat(held).as("who has the seat runs it").contains(run.name());
             assertThat(runs.put(run.name(), run)).as("a run at the same time").isNull();
@@ -190,7 +191,7 @@ class ScheduleReplicaFuzzTests {
 
     private ReplicaEntry entry(FuzzedRandom random) {
         long time = EPOCH + random.nextInt(400_000);
-        RunOwner runner = new RunOwner(random.any(NODES), LIFE + random.nextInt(3), time);
+        RunOwner runner = new RunOwner(random.any(NODES), INCARNATION + random.nextInt(3), time);
         JobState state = new JobState(
                 random.nextBoolean() ? DECLARATION : new TaskDefinition("other", Missed.ALL, 1, 1),
                 time,

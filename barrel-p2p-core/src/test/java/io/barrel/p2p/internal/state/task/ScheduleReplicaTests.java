@@ -8,7 +8,7 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.PartOutput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
@@ -58,7 +58,7 @@ class ScheduleReplicaTests {
     private final Set<String> broken = new HashSet<>();
 
     /** How often it was asked what follows. */
-    private int questions;
+    private int planRequests;
 
     private long now;
     private final StatePorts ports = new StatePorts(
@@ -91,20 +91,20 @@ class ScheduleReplicaTests {
     private void handle(StateInput input) {
         claims.handle(new StateInput.WakeUp(), now);
         replica.handle(input, now);
-        for (ScheduleNotice.PlanRequested asked = take(ScheduleNotice.PlanRequested.class);
-                asked != null;
-                asked = take(ScheduleNotice.PlanRequested.class)) {
-            assertThat(++questions).as("questions without an end").isLessThan(1_000);
-            TickPlan plan = broken.contains(asked.job())
+        for (ScheduleNotice.PlanRequested request = take(ScheduleNotice.PlanRequested.class);
+                request != null;
+                request = take(ScheduleNotice.PlanRequested.class)) {
+            assertThat(++planRequests).as("questions without an end").isLessThan(1_000);
+            TickPlan plan = broken.contains(request.job())
                     ? null
-                    : TickPlan.of(recurrence, JobOptions.DEFAULT, asked.after(), asked.now());
-            replica.handle(new StateInput.Execute(new ScheduleCommand.Planned(asked.job(), asked.after(), plan)), now);
+                    : TickPlan.of(recurrence, JobOptions.DEFAULT, request.after(), request.now());
+            replica.handle(new StateInput.Execute(new ScheduleCommand.Planned(request.job(), request.after(), plan)), now);
         }
     }
 
     private <N extends StateNotice> @Nullable N take(Class<N> type) {
         for (ProtocolOutput output : outputs) {
-            if (output instanceof PartOutput.Notify notify && type.isInstance(notify.notice())) {
+            if (output instanceof StateOutput.Notify notify && type.isInstance(notify.notice())) {
                 outputs.remove(output);
                 return type.cast(notify.notice());
             }
@@ -135,7 +135,7 @@ class ScheduleReplicaTests {
             RunResult result = i < 25 ? RunResult.DONE : RunResult.failed(new IllegalStateException("x".repeat(400)));
             now += 300;
             handle(new StateInput.Execute(new ScheduleCommand.Ended(
-                    run.name(), run.turn().scheduledFor(), run.turn().attempt(), result)));
+                    run.name(), run.occurrence().scheduledFor(), run.occurrence().attempt(), result)));
         }
         List<JobRun> runs = ScheduleCodec.runs(entry("a").runs());
         assertThat(runs)
@@ -154,7 +154,7 @@ class ScheduleReplicaTests {
         have("a");
         advance(Duration.ofMinutes(1));
         int run = 0;
-        while (!(outputs.get(run) instanceof PartOutput.Notify)) {
+        while (!(outputs.get(run) instanceof StateOutput.Notify)) {
             run++;
         }
         assertThat(outputs.subList(0, run))
@@ -205,9 +205,9 @@ class ScheduleReplicaTests {
             }
         };
         have("a");
-        assertThat(questions).isEqualTo(1);
+        assertThat(planRequests).isEqualTo(1);
         advance(Duration.ofMinutes(1));
-        assertThat(questions).isEqualTo(2);
+        assertThat(planRequests).isEqualTo(2);
     }
 
     @Test
@@ -230,7 +230,7 @@ class ScheduleReplicaTests {
         TaskNotice.Run first = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
         assertThat(take(TaskNotice.Run.class)).isNull();
         handle(new StateInput.Execute(new ScheduleCommand.Ended(
-                first.name(), first.turn().scheduledFor(), first.turn().attempt(), RunResult.DONE)));
+                first.name(), first.occurrence().scheduledFor(), first.occurrence().attempt(), RunResult.DONE)));
         assertThat(take(TaskNotice.Run.class))
                 .isNotNull()
                 .extracting(TaskNotice.Run::name)
@@ -298,7 +298,7 @@ class ScheduleReplicaTests {
         advance(Duration.ofMinutes(2));
         TaskNotice.Run run = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
         handle(new StateInput.Execute(new ScheduleCommand.Ended(
-                run.name(), run.turn().scheduledFor(), run.turn().attempt(), RunResult.DONE)));
+                run.name(), run.occurrence().scheduledFor(), run.occurrence().attempt(), RunResult.DONE)));
         assertThat(entry("a").state()).isNotNull().extracting(JobState::last).isNotNull();
     }
 

@@ -14,16 +14,16 @@ final class StubClaimPort implements ClaimPort {
     static final long WALL_MILLIS = 1_800_000_000_000L;
 
     final List<StateCommand> commands = new ArrayList<>();
-    private final CommandResult answer;
+    private final CommandResult result;
 
-    StubClaimPort(CommandResult answer) {
-        this.answer = answer;
+    StubClaimPort(CommandResult result) {
+        this.result = result;
     }
 
     @Override
     public CompletableFuture<CommandResult> submit(StateCommand command) {
         commands.add(command);
-        return CompletableFuture.completedFuture(answer);
+        return CompletableFuture.completedFuture(result);
     }
 
     @Override

@@ -37,8 +37,8 @@ record AuthDescriptor(
         status.failures().forEach((reason, count) -> failures.put(reason.word(), count));
         return new AuthDescriptor(
                 status.enabled(),
-                NodeDescriptor.word(status.trustMode()),
-                NodeDescriptor.word(status.keySuccession()),
+                NodeDescriptor.lowerCaseName(status.trustMode()),
+                NodeDescriptor.lowerCaseName(status.keySuccession()),
                 status.trustedPeers(),
                 new Attempts(Outcomes.of(status.incoming()), Outcomes.of(status.outgoing())),
                 failures,

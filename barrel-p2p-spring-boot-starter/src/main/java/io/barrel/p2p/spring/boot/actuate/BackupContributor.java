@@ -128,7 +128,7 @@ final class BackupContributor implements EndpointContributor {
         }
         boolean overwrite = call.flag(OVERWRITE);
         Map<String, String> audited = new LinkedHashMap<>();
-        audited.put("from", P2pOperationException.shown(Objects.requireNonNullElse(given(call, FILE), "request")));
+        audited.put("from", P2pOperationException.sanitize(Objects.requireNonNullElse(given(call, FILE), "request")));
         audited.put(OVERWRITE, Boolean.toString(overwrite));
         audited.put("result", "failed");
         try {

@@ -25,7 +25,7 @@ final class CallerAdvisor implements OperationInvokerAdvisor {
             OperationParameters parameters,
             OperationInvoker invoker) {
         return endpointId.equals(P2pEndpoint.ID) && operationType != OperationType.READ
-                ? context -> audit.by(context.resolveArgument(Principal.class), () -> invoker.invoke(context))
+                ? context -> audit.runAs(context.resolveArgument(Principal.class), () -> invoker.invoke(context))
                 : invoker;
     }
 }

@@ -62,7 +62,7 @@ record ConnectionsDescriptor(List<Connection> connections, int total) implements
                     link.via().stream().map(NodeId::value).toList(),
                     link.dialled(),
                     link.active(),
-                    NodeDescriptor.word(link.assurance()),
+                    NodeDescriptor.lowerCaseName(link.assurance()),
                     Long.toString(link.incarnation()),
                     statistics.since(),
                     statistics.rttNanos() == 0 ? null : statistics.rttNanos() / 1e6,

@@ -66,14 +66,14 @@ final class EventHistory implements EndpointContributor, AutoCloseable {
 
     private String mostFrequentType() {
         Map<String, Integer> counts = new HashMap<>();
-        String most = newestFirst.getLast().type();
+        String mostFrequent = newestFirst.getLast().type();
         for (Iterator<EventsDescriptor.Event> oldestFirst = newestFirst.descendingIterator(); oldestFirst.hasNext(); ) {
             String type = oldestFirst.next().type();
-            if (counts.merge(type, 1, Integer::sum) > counts.getOrDefault(most, 0)) {
-                most = type;
+            if (counts.merge(type, 1, Integer::sum) > counts.getOrDefault(mostFrequent, 0)) {
+                mostFrequent = type;
             }
         }
-        return most;
+        return mostFrequent;
     }
 
     private void removeOldest(String type) {

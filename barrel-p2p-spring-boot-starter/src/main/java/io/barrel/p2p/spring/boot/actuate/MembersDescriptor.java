@@ -113,7 +113,7 @@ record MembersDescriptor(List<Member> members, int total, List<Suspicion> suspic
                     suspicion.accuser().value(),
                     suspicion.reason().word(),
                     suspicion.since(),
-                    NodeDescriptor.word(suspicion.outcome()),
+                    NodeDescriptor.lowerCaseName(suspicion.outcome()),
                     suspicion.ended());
         }
     }

@@ -13,18 +13,18 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 final class MembershipContributor implements EndpointContributor {
 
     private final BarrelP2p node;
-    private final TopologyCollector survey;
+    private final TopologyCollector collector;
 
     MembershipContributor(BarrelP2p node) {
         this.node = node;
-        this.survey = new TopologyCollector(node);
+        this.collector = new TopologyCollector(node);
     }
 
     @Override
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("views", () -> ViewNames.of(node.membership().views()));
         endpoint.section("views", () -> ViewsDescriptor.of(node.membership().views()));
-        endpoint.section("overlay", () -> whileRunning(node, survey::overlay));
+        endpoint.section("overlay", () -> whileRunning(node, collector::overlay));
         endpoint.operation("membership/join", "join", call -> join(call.required("contact")), "contact");
         endpoint.operation("membership/leave", "leave", call -> leave());
     }

@@ -31,13 +31,13 @@ record NodeDescriptor(
 
     static NodeDescriptor of(Optional<NodeInfo> node) {
         return node.map(NodeDescriptor::of)
-                .orElseGet(() -> new NodeDescriptor(null, word(NodeState.STOPPED), null, null, null, null, null, null));
+                .orElseGet(() -> new NodeDescriptor(null, lowerCaseName(NodeState.STOPPED), null, null, null, null, null, null));
     }
 
     private static NodeDescriptor of(NodeInfo node) {
         return new NodeDescriptor(
                 node.self().node().value(),
-                word(node.state()),
+                lowerCaseName(node.state()),
                 node.self().address().toString(),
                 Long.toString(node.incarnation()),
                 node.fingerprint(),
@@ -47,7 +47,7 @@ record NodeDescriptor(
     }
 
     /** A constant as the endpoint writes it, such as {@code read_only}. */
-    public static String word(Enum<?> value) {
+    public static String lowerCaseName(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

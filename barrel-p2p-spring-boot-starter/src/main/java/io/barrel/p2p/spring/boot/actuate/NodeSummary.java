@@ -40,7 +40,7 @@ final class NodeSummary {
         summary.put("node", NodeDescriptor.of(node.node()));
         node.failure().ifPresent(failure -> summary.put("failure", NodeFailureDescriptor.of(failure)));
         summary.putAll(operations.summary());
-        summary.put("access", NodeDescriptor.word(allowed));
+        summary.put("access", NodeDescriptor.lowerCaseName(allowed));
         return OperationResponseBody.of(summary);
     }
 }

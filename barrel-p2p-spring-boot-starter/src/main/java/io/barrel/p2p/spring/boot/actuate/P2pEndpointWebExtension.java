@@ -56,7 +56,7 @@ class P2pEndpointWebExtension {
     /** {@code GET /p2p/{section}}, or {@code GET /p2p/{section}?name=…} for an entry whose name cannot be part of a path. */
     @ReadOperation
     public WebEndpointResponse<OperationResponseBody> section(@Selector String section, @Nullable String name) {
-        return answer(() -> name == null ? operations.section(section) : operations.entry(section, name));
+        return respond(() -> name == null ? operations.section(section) : operations.entry(section, name));
     }
 
     /** {@code GET /p2p/{section}/{name}}, where the name may have slashes; the files of the console are a section too. */
@@ -68,29 +68,29 @@ class P2pEndpointWebExtension {
         String name = String.join("/", Arrays.asList(segments).subList(counted ? 1 : 0, segments.length));
         Optional<WebEndpointResponse<Object>> file =
                 section.equals(P2pConsole.SECTION) ? console.file(name) : Optional.empty();
-        return file.isPresent() ? file.get() : answer(() -> operations.entry(section, name));
+        return file.isPresent() ? file.get() : respond(() -> operations.entry(section, name));
     }
 
     /** {@code POST /p2p/{section}/{name}} without a body. */
     @WriteOperation
     public WebEndpointResponse<OperationResponseBody> operate(@Selector String section, @Selector String name) {
-        return answer(() -> operations.operate(section, name, Map.of()));
+        return respond(() -> operations.operate(section, name, Map.of()));
     }
 
     /** {@code POST /p2p/{section}/{name}} with a JSON object. */
     @WriteOperation
     public WebEndpointResponse<OperationResponseBody> operateWith(
             @Selector String section, @Selector String name, PostedParameters parameters) {
-        return answer(() -> operations.operate(section, name, parameters.values()));
+        return respond(() -> operations.operate(section, name, parameters.values()));
     }
 
     /** {@code DELETE /p2p/{section}/{name}}. */
     @DeleteOperation
     public WebEndpointResponse<OperationResponseBody> delete(@Selector String section, @Selector String name) {
-        return answer(() -> operations.remove(section, name));
+        return respond(() -> operations.remove(section, name));
     }
 
-    private static WebEndpointResponse<OperationResponseBody> answer(Supplier<@Nullable OperationResponseBody> work) {
+    private static WebEndpointResponse<OperationResponseBody> respond(Supplier<@Nullable OperationResponseBody> work) {
         try {
             OperationResponseBody body = work.get();
             if (body instanceof Download) {

@@ -38,6 +38,6 @@ final class PathContributor implements EndpointContributor {
         return await(paths.to(knownNode(name)))
                 .map(PathsDescriptor.Path::of)
                 .orElseThrow(() -> P2pOperationException.notFound(
-                        "unknown_node", "This node has no link to '" + P2pOperationException.shown(name) + "'."));
+                        "unknown_node", "This node has no link to '" + P2pOperationException.sanitize(name) + "'."));
     }
 }

@@ -27,6 +27,6 @@ record PinDescriptor(
                 pin.publicKey().fingerprint(),
                 pin.addedAt(),
                 pin.lastSeen(),
-                NodeDescriptor.word(pin.source()));
+                NodeDescriptor.lowerCaseName(pin.source()));
     }
 }

@@ -38,7 +38,7 @@ final class ReactiveUploads implements WebFilter {
     public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
         ServerHttpRequest request = exchange.getRequest();
         if (!request.getMethod().equals(HttpMethod.POST)
-                || !Uploads.isOne(
+                || !Uploads.isUpload(
                         endpoint.get(),
                         request.getPath().pathWithinApplication().value(),
                         request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE))) {

@@ -37,11 +37,11 @@ final class RevocationContributor implements EndpointContributor {
 
     private RevocationDescriptor revoke(String name, String reason) {
         return whileRunning(node, () -> {
-            NodeId whom = NodeId.of(name);
-            if (node.node().filter(self -> self.self().node().equals(whom)).isPresent()) {
+            NodeId target = NodeId.of(name);
+            if (node.node().filter(self -> self.self().node().equals(target)).isPresent()) {
                 throw P2pOperationException.badRequest("own_node", "A node cannot revoke itself.");
             }
-            Revocation revocation = await(node.revocations().revoke(whom, reason));
+            Revocation revocation = await(node.revocations().revoke(target, reason));
             audit.record(
                     "P2P_NODE_REVOKED",
                     Map.of("node", name, "reason", reason, "keys", String.join(",", revocation.keys())));

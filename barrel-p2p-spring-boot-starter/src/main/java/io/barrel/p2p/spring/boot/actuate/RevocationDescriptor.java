@@ -28,6 +28,6 @@ record RevocationDescriptor(
                 revocation.issuedAt(),
                 revocation.issuer().value(),
                 revocation.issuerKey(),
-                NodeDescriptor.word(revocation.effect()));
+                NodeDescriptor.lowerCaseName(revocation.effect()));
     }
 }

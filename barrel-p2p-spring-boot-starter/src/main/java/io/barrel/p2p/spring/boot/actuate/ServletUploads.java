@@ -42,7 +42,7 @@ final class ServletUploads implements Filter, Ordered {
             throws IOException, ServletException {
         if (request instanceof HttpServletRequest posted
                 && posted.getMethod().equals("POST")
-                && Uploads.isOne(endpoint.get(), BodyLimit.path(posted), posted.getContentType())) {
+                && Uploads.isUpload(endpoint.get(), BodyLimit.path(posted), posted.getContentType())) {
             String key = uploads.begin(posted::getInputStream);
             try {
                 chain.doFilter(new JsonRequest(posted, Uploads.json(key)), response);

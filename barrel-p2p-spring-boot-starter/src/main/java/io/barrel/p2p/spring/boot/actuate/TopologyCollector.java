@@ -83,15 +83,15 @@ final class TopologyCollector {
                 .map(Member::node)
                 .sorted()
                 .toList();
-        List<NodeId> asked = alive.subList(0, Math.min(alive.size(), OverlayDescriptor.LIMIT));
-        Map<NodeId, CompletableFuture<Answer>> answers = request(asked, deadline);
-        await(answers, deadline);
+        List<NodeId> queried = alive.subList(0, Math.min(alive.size(), OverlayDescriptor.LIMIT));
+        Map<NodeId, CompletableFuture<Response>> responses = request(queried, deadline);
+        await(responses, deadline);
 
         List<OverlayDescriptor.Node> nodes = new ArrayList<>();
         List<OverlayDescriptor.Unanswered> unanswered = new ArrayList<>();
-        for (NodeId member : asked) {
-            CompletableFuture<Answer> answer = answers.get(member);
-            Answer told = answer == null ? Answer.LATE : answer.getNow(Answer.LATE);
+        for (NodeId member : queried) {
+            CompletableFuture<Response> response = responses.get(member);
+            Response told = response == null ? Response.LATE : response.getNow(Response.LATE);
             List<Neighbour> neighbours = told.neighbours();
             if (neighbours == null) {
                 unanswered.add(new OverlayDescriptor.Unanswered(member.value(), told.reason()));
@@ -103,29 +103,29 @@ final class TopologyCollector {
     }
 
     /** A member that is missing in the result was not queried, for lack of time. */
-    private Map<NodeId, CompletableFuture<Answer>> request(List<NodeId> members, long deadline)
+    private Map<NodeId, CompletableFuture<Response>> request(List<NodeId> members, long deadline)
             throws InterruptedException {
-        Map<NodeId, CompletableFuture<Answer>> answers = new LinkedHashMap<>();
+        Map<NodeId, CompletableFuture<Response>> responses = new LinkedHashMap<>();
         Semaphore free = new Semaphore(MAX_CONCURRENCY);
         for (NodeId member : members) {
             if (!free.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 break;
             }
             Duration left = Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
-            answers.put(
+            responses.put(
                     member,
                     node.neighbours(member, left)
                             .toCompletableFuture()
-                            .handle(Answer::of)
-                            .whenComplete((answer, failure) -> free.release()));
+                            .handle(Response::of)
+                            .whenComplete((response, failure) -> free.release()));
         }
-        return answers;
+        return responses;
     }
 
-    private static void await(Map<NodeId, CompletableFuture<Answer>> answers, long deadline)
+    private static void await(Map<NodeId, CompletableFuture<Response>> responses, long deadline)
             throws InterruptedException {
         try {
-            CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new))
+            CompletableFuture.allOf(responses.values().toArray(CompletableFuture[]::new))
                     .get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             logger.atDebug().log("Not every member reported its neighbours within {}", TIMEOUT);
@@ -140,15 +140,15 @@ final class TopologyCollector {
      * @param neighbours null if it did not respond
      * @param reason why it did not respond
      */
-    private record Answer(@Nullable List<Neighbour> neighbours, String reason) {
+    private record Response(@Nullable List<Neighbour> neighbours, String reason) {
 
-        static final Answer LATE = new Answer(null, MessagingFailure.TIMEOUT.word());
+        static final Response LATE = new Response(null, MessagingFailure.TIMEOUT.word());
 
-        static Answer of(@Nullable List<Neighbour> neighbours, @Nullable Throwable failure) {
-            return new Answer(neighbours, failure == null ? "" : word(failure));
+        static Response of(@Nullable List<Neighbour> neighbours, @Nullable Throwable failure) {
+            return new Response(neighbours, failure == null ? "" : reasonCode(failure));
         }
 
-        private static String word(Throwable failure) {
+        private static String reasonCode(Throwable failure) {
             Throwable cause =
                     failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
             if (cause instanceof MessagingException known) {

@@ -55,7 +55,7 @@ final class TrustContributor implements EndpointContributor {
                 () -> node.trustStore()
                         .find(knownNode(name))
                         .map(PinDescriptor::of)
-                        .orElseThrow(() -> noPin(name)));
+                        .orElseThrow(() -> pinNotFound(name)));
     }
 
     private PinDescriptor pin(String name, String publicKey) {
@@ -72,12 +72,12 @@ final class TrustContributor implements EndpointContributor {
         NodeId known = knownNode(name);
         boolean removed = whileRunning(node, () -> node.trustStore().remove(known));
         if (!removed) {
-            throw noPin(name);
+            throw pinNotFound(name);
         }
         audit.record("P2P_KEY_UNPINNED", Map.of("node", name));
     }
 
-    private static P2pOperationException noPin(String name) {
+    private static P2pOperationException pinNotFound(String name) {
         return P2pOperationException.notFound("unknown_node", "No key is pinned for '" + name + "'.");
     }
 }

@@ -37,7 +37,7 @@ final class Uploads {
     Uploads() {}
 
     /** Whether a POST is an upload. The endpoint's path is null if it has none. */
-    static boolean isOne(@Nullable String endpoint, String path, @Nullable String contentType) {
+    static boolean isUpload(@Nullable String endpoint, String path, @Nullable String contentType) {
         return endpoint != null
                 && path.equals(endpoint + "/" + PATH)
                 && contentType != null

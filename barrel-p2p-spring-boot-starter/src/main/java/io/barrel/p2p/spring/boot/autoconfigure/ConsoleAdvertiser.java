@@ -39,8 +39,8 @@ final class ConsoleAdvertiser {
     private static @Nullable String address(Environment environment, WebPaths paths, String endpointPath) {
         int web = environment.getProperty("server.port", Integer.class, DEFAULT_PORT);
         int management = environment.getProperty("management.server.port", Integer.class, web);
-        boolean own = management != web;
-        String server = own ? "management.server" : "server";
+        boolean separatePort = management != web;
+        String server = separatePort ? "management.server" : "server";
         Binder binder = Binder.get(environment);
         boolean local = binder.bind(server + ".address", InetAddress.class)
                 .map(InetAddress::isLoopbackAddress)
@@ -51,7 +51,7 @@ final class ConsoleAdvertiser {
         boolean secure = binder.bind(server + ".ssl", Ssl.class)
                 .map(ssl -> Ssl.isEnabled(ssl))
                 .orElse(false);
-        return (secure ? "https://:" : "http://:") + management + (own ? paths.ownActuator() : paths.actuator()) + "/"
+        return (secure ? "https://:" : "http://:") + management + (separatePort ? paths.ownActuator() : paths.actuator()) + "/"
                 + endpointPath;
     }
 

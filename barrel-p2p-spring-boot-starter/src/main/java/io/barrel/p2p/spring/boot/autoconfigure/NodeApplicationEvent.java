@@ -21,7 +21,7 @@ final class NodeApplicationEvent<T extends NodeEvent> extends PayloadApplication
     }
 
     /** Whether this is the first call for that listener. */
-    boolean isNewTo(Object listener) {
+    boolean markNotified(Object listener) {
         return notified.add(listener);
     }
 }

@@ -68,7 +68,7 @@ final class NodeEventListenerFactory implements EventListenerFactory, Ordered {
         public void onApplicationEvent(ApplicationEvent event) {
             if (!(event instanceof NodeApplicationEvent<?> carrier)) {
                 super.onApplicationEvent(event);
-            } else if (carrier.isNewTo(this)) {
+            } else if (carrier.markNotified(this)) {
                 call(carrier);
             }
         }

@@ -14,10 +14,10 @@ final class P2pEngineLifecycle implements SmartLifecycle {
     static final int PHASE = ExecutorConfigurationSupport.DEFAULT_PHASE - 1024;
 
     /** How long a node may take to close its links and files after the hand-over. */
-    private static final Duration CLOSING = Duration.ofSeconds(2);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     /** The longest hand-over that a node accepts. */
-    private static final Duration LONGEST = Duration.ofDays(1);
+    private static final Duration MAX_HAND_OVER = Duration.ofDays(1);
 
     private final BarrelP2p node;
     private final Duration handOverTimeout;
@@ -25,9 +25,9 @@ final class P2pEngineLifecycle implements SmartLifecycle {
     /** Creates the lifecycle of a node that stops within a shutdown phase of that length. */
     P2pEngineLifecycle(BarrelP2p node, Duration phase) {
         this.node = node;
-        Duration time = phase.compareTo(LONGEST) > 0 ? LONGEST : phase;
+        Duration time = phase.compareTo(MAX_HAND_OVER) > 0 ? MAX_HAND_OVER : phase;
         Duration half = time.isNegative() ? Duration.ZERO : time.dividedBy(2);
-        this.handOverTimeout = half.compareTo(CLOSING) < 0 ? half : time.minus(CLOSING);
+        this.handOverTimeout = half.compareTo(CLOSE_TIMEOUT) < 0 ? half : time.minus(CLOSE_TIMEOUT);
     }
 
     @Override

@@ -75,15 +75,15 @@ final class P2pEventPublication
                     .log("An ApplicationListener failed on {}; the @EventListener methods are still called", event);
             methods.invokeRemaining(carrier);
         }
-        publishAbove(carrier, parent);
+        publishToAncestors(carrier, parent);
     }
 
     /** Publishes in a parent and in all contexts above it. Contexts that define their own event multicaster use that. */
-    private static void publishAbove(NodeApplicationEvent<?> event, @Nullable ApplicationContext parent) {
+    private static void publishToAncestors(NodeApplicationEvent<?> event, @Nullable ApplicationContext parent) {
         if (parent instanceof AbstractApplicationContext plain
                 && !plain.containsBeanDefinition(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME)) {
             NodeEventMulticaster.of(plain).multicastEvent(event, event.getResolvableType());
-            publishAbove(event, plain.getParent());
+            publishToAncestors(event, plain.getParent());
         } else if (parent != null) {
             parent.publishEvent(event);
         }

@@ -44,7 +44,7 @@ final class UnknownProperties {
         for (PropertySource<?> source : configurable.getPropertySources()) {
             if (source instanceof EnumerablePropertySource<?> enumerable) {
                 for (String name : enumerable.getPropertyNames()) {
-                    if (isOurs(name) && !isKnown(name) && warned.add(letters(name))) {
+                    if (isP2pProperty(name) && !isKnown(name) && warned.add(letters(name))) {
                         warn(name, OriginLookup.getOrigin(source, name));
                     }
                 }
@@ -63,7 +63,7 @@ final class UnknownProperties {
                         origin == null ? "" : " (" + origin + ")");
     }
 
-    private static boolean isOurs(String name) {
+    private static boolean isP2pProperty(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         boolean variable =
                 lower.startsWith("barrel_p2p_") && !OF_A_SERVICE.matcher(name).matches();

@@ -50,7 +50,7 @@ final class CacheContributor implements EndpointContributor {
                 .findFirst()
                 .orElseThrow(() -> P2pOperationException.notFound(
                         "unknown_cache",
-                        "This node has no cache '" + P2pOperationException.shown(name)
+                        "This node has no cache '" + P2pOperationException.sanitize(name)
                                 + "' whose evictions reach all nodes."));
     }
 

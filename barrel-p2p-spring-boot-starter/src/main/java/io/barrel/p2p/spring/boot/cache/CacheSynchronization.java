@@ -21,7 +21,7 @@ final class CacheSynchronization implements TransactionSynchronization {
     }
 
     /** A transaction has begun on the current thread, after that time of {@link CacheClock}. */
-    static void begun(long start) {
+    static void onBegin(long start) {
         if (Transactions.isActive()) {
             bind(() -> start);
         }

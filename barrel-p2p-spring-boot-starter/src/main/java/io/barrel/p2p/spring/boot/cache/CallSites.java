@@ -12,15 +12,15 @@ final class CallSites {
 
     /** Whether the cache is called for an annotation of Spring or of JCache. */
     static boolean isAnnotation() {
-        return areOfInterceptor(1);
+        return areInterceptorFrames(1);
     }
 
     /** Whether it is called for an annotation of Spring, whose interceptor gets the cache before it calls the method. */
     static boolean isSpringAnnotation() {
-        return areOfInterceptor(2);
+        return areInterceptorFrames(2);
     }
 
-    private static boolean areOfInterceptor(int frames) {
+    private static boolean areInterceptorFrames(int frames) {
         return WALKER.walk(stack -> stack.map(StackWalker.StackFrame::getDeclaringClass)
                 .dropWhile(type -> type == CallSites.class || Cache.class.isAssignableFrom(type))
                 .limit(frames)

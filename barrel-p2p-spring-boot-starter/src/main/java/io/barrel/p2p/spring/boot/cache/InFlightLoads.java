@@ -49,10 +49,10 @@ final class InFlightLoads {
      */
     ValueWrapper load(Object key, long since, Supplier<ValueWrapper> loader) {
         while (true) {
-            Load own = new Load(since);
-            Load other = begin(key, own);
+            Load newLoad = new Load(since);
+            Load other = begin(key, newLoad);
             if (other == null) {
-                return load(key, own, loader);
+                return load(key, newLoad, loader);
             }
             ValueWrapper loaded = await(other);
             if (loaded != null) {
@@ -61,19 +61,19 @@ final class InFlightLoads {
         }
     }
 
-    private ValueWrapper load(Object key, Load own, Supplier<ValueWrapper> loader) {
+    private ValueWrapper load(Object key, Load newLoad, Supplier<ValueWrapper> loader) {
         ValueWrapper value = null;
         try {
             // Another load may have ended just before this one began.
             value = cache.store().peek(key);
             if (value == null) {
                 value = loader.get();
-                cache.keep(key, value.get(), own.since());
+                cache.putLoaded(key, value.get(), newLoad.since());
             }
             return value;
         } finally {
-            inFlight.remove(key, own);
-            own.value().complete(value);
+            inFlight.remove(key, newLoad);
+            newLoad.value().complete(value);
         }
     }
 
@@ -108,8 +108,8 @@ final class InFlightLoads {
      */
     CompletableFuture<@Nullable ValueWrapper> loadAsync(
             Object key, long since, Supplier<CompletableFuture<@Nullable ValueWrapper>> loader) {
-        Load own = new Load(since);
-        Load other = begin(key, own);
+        Load newLoad = new Load(since);
+        Load other = begin(key, newLoad);
         if (other != null) {
             checkNoCycle(other);
             return other.value().copy();
@@ -120,34 +120,34 @@ final class InFlightLoads {
         } catch (RuntimeException | Error e) {
             loading = CompletableFuture.failedFuture(e);
         }
-        own.caller().set(null);
+        newLoad.caller().set(null);
         return loading.whenComplete((value, failure) -> {
             try {
                 if (value != null) {
-                    cache.keep(key, value.get(), since);
+                    cache.putLoaded(key, value.get(), since);
                 }
             } finally {
-                inFlight.remove(key, own);
+                inFlight.remove(key, newLoad);
                 if (failure == null) {
-                    own.value().complete(value);
+                    newLoad.value().complete(value);
                 } else {
-                    own.value().completeExceptionally(failure);
+                    newLoad.value().completeExceptionally(failure);
                 }
             }
         });
     }
 
     /** Starts a load. If another one is in flight whose value is not outdated, returns that instead. */
-    private @Nullable Load begin(Object key, Load own) {
+    private @Nullable Load begin(Object key, Load newLoad) {
         while (true) {
-            Load other = inFlight.putIfAbsent(key, own);
+            Load other = inFlight.putIfAbsent(key, newLoad);
             if (other == null) {
                 return null;
             }
             if (!cache.isChanged(key, other.since())) {
                 return other;
             }
-            if (inFlight.replace(key, other, own)) {
+            if (inFlight.replace(key, other, newLoad)) {
                 return null;
             }
         }

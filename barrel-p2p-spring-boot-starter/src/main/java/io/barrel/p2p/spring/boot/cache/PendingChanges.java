@@ -66,7 +66,7 @@ final class PendingChanges {
     boolean evict(Object key) {
         boolean own = get(key) != null;
         Removal removal = cache.evict(key, false);
-        own(removal.change());
+        recordLocalChange(removal.change());
         change(key, null);
         return own || removal.present();
     }
@@ -79,7 +79,7 @@ final class PendingChanges {
     }
 
     void clear() {
-        own(cache.clear(false));
+        recordLocalChange(cache.clear(false));
         entries.clear();
         cleared = true;
     }
@@ -95,7 +95,7 @@ final class PendingChanges {
         entries = new LinkedHashMap<>();
         if (cleared) {
             cleared = false;
-            own(cache.clear(true));
+            recordLocalChange(cache.clear(true));
         }
         flushed.forEach(this::flush);
     }
@@ -104,16 +104,16 @@ final class PendingChanges {
         Put put = entry.put();
         if (put != null && put.kind() != Put.Kind.LOAD) {
             long since = Math.min(put.since(), start);
-            own(cache.put(put.since(since >= localAfter ? Math.max(since, localUntil) : since)));
+            recordLocalChange(cache.put(put.since(since >= localAfter ? Math.max(since, localUntil) : since)));
         } else if (entry.changed()) {
-            own(cache.evict(key, true).change());
+            recordLocalChange(cache.evict(key, true).change());
         } else if (put != null) {
-            cache.keep(key, put.value(), Math.min(put.since(), start));
+            cache.putLoaded(key, put.value(), Math.min(put.since(), start));
         }
     }
 
     /** The transaction's own changes do not conflict with its later puts. */
-    private void own(Change change) {
+    private void recordLocalChange(Change change) {
         if (change.previous() != localUntil) {
             localAfter = change.previous();
         }

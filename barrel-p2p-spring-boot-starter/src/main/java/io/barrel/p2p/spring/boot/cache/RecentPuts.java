@@ -30,7 +30,7 @@ final class RecentPuts {
      * The current thread changes the cache. Returns whether it made the previous change too: then what it puts is later
      * than that, for any object.
      */
-    synchronized boolean changed() {
+    synchronized boolean recordChange() {
         long previous = lastWriter;
         lastWriter = Thread.currentThread().getId();
         return previous == lastWriter;
@@ -43,7 +43,7 @@ final class RecentPuts {
     }
 
     /** A put was dropped. If the object is still put a minute later, it is not a hit put back, but a constant. */
-    synchronized void dropped(HashedKey key, @Nullable Object value) {
+    synchronized void recordDropped(HashedKey key, @Nullable Object value) {
         Identity identity = Identity.of(key, value);
         LastPut last = times.get(identity);
         if (last != null && last.validUntil() == UNKNOWN) {

@@ -88,7 +88,7 @@ final class SharedCache {
     }
 
     /** Adds a value that was loaded, unless its key has changed since. */
-    void keep(Object key, @Nullable Object value, long since) {
+    void putLoaded(Object key, @Nullable Object value, long since) {
         HashedKey hashed = hash(key);
         if (!recent.isChanged(hashed, null, since)) {
             store.cache().put(key, value);
@@ -136,10 +136,10 @@ final class SharedCache {
         KeyHash value = hashValue(key, put);
         boolean blind = put.kind() == Put.Kind.BLIND;
         long lastPut = blind ? puts.timeOf(key, put.value()) : RecentPuts.UNKNOWN;
-        boolean followsOwnChange = puts.changed();
+        boolean followsOwnChange = puts.recordChange();
         Change change = recent.addLocal(key, value, followsOwnChange ? put.since() : Math.min(put.since(), lastPut));
         if (change.conflict()) {
-            puts.dropped(key, put.value());
+            puts.recordDropped(key, put.value());
             evictLocally(put.key());
             publish(key, null);
             return change;
@@ -187,7 +187,7 @@ final class SharedCache {
     /** Removes a key from this node, and from the others if it is to be published. */
     Removal evict(Object key, boolean publish) {
         HashedKey hashed = hash(key);
-        puts.changed();
+        puts.recordChange();
         Change change = recent.addLocal(hashed, null, Long.MAX_VALUE);
         KeyHash hash = hashed.hash();
         if (hash != null && hashed.exact()) {
@@ -202,7 +202,7 @@ final class SharedCache {
 
     /** As {@link #evict}, for all keys. */
     Change clear(boolean publish) {
-        puts.changed();
+        puts.recordChange();
         Change change = recent.addAllLocal();
         clearLocally();
         if (publish) {

@@ -31,7 +31,7 @@ final class TransactionStartListener implements BeanPostProcessor {
             Long before = start.get();
             start.remove();
             if (failure == null && before != null && transaction.isNewTransaction()) {
-                CacheSynchronization.begun(before);
+                CacheSynchronization.onBegin(before);
             }
         }
     };

@@ -51,7 +51,7 @@ final class TransactionalCache {
     }
 
     /** The pending changes of this thread, if they concern that key. */
-    private @Nullable PendingChanges hiding(Object key) {
+    private @Nullable PendingChanges pendingChangesFor(Object key) {
         CacheTransaction transaction = transactions.get() == 0 ? null : CacheTransaction.current();
         PendingChanges pending = transaction == null ? null : transaction.changesIfAny(this);
         return pending != null && pending.hides(key) ? pending : null;
@@ -60,11 +60,11 @@ final class TransactionalCache {
     /** Whether a value that this thread loads now must not be shared yet. */
     private boolean isPrivate(Object key) {
         CacheTransaction transaction = CacheTransaction.current();
-        return transaction != null && (transaction.mayReadUncommitted() || hiding(key) != null);
+        return transaction != null && (transaction.mayReadUncommitted() || pendingChangesFor(key) != null);
     }
 
     private @Nullable ValueWrapper getIfPresent(Object key) {
-        PendingChanges pending = hiding(key);
+        PendingChanges pending = pendingChangesFor(key);
         return pending == null ? shared.readStore().getIfPresent(key) : pending.get(key);
     }
 
@@ -74,7 +74,7 @@ final class TransactionalCache {
     }
 
     private @Nullable ValueWrapper getOrLetStoreLoad(Object key) {
-        PendingChanges pending = hiding(key);
+        PendingChanges pending = pendingChangesFor(key);
         if (pending != null) {
             ValueWrapper own = pending.get(key);
             if (own != null) {
@@ -131,7 +131,7 @@ final class TransactionalCache {
 
     void put(Put put) {
         if (put.kind() == Put.Kind.LOAD && !isPrivate(put.key())) {
-            shared.keep(put.key(), put.value(), Math.min(put.since(), startOfRead()));
+            shared.putLoaded(put.key(), put.value(), Math.min(put.since(), startOfRead()));
         } else if (!defer(pending -> pending.put(put))) {
             shared.put(put.withoutTransaction());
         }
@@ -144,7 +144,7 @@ final class TransactionalCache {
      */
     @Nullable
     ValueWrapper putIfAbsent(Object key, @Nullable Object value, Supplier<Put> inserted) {
-        PendingChanges hiding = hiding(key);
+        PendingChanges hiding = pendingChangesFor(key);
         ValueWrapper present = hiding == null ? null : hiding.get(key);
         if (present == null) {
             present = shared.readStore().cache().putIfAbsent(key, value);

@@ -159,7 +159,7 @@ final class FenceTable {
             return;
         }
         try {
-            alone(() -> jdbc.execute(script()));
+            inNewTransaction(() -> jdbc.execute(script()));
         } catch (DataAccessException e) {
             // Another node may have been faster.
             if (!exists()) {
@@ -170,7 +170,7 @@ final class FenceTable {
 
     private boolean exists() {
         try {
-            alone(() -> jdbc.queryForList("select term from " + table + " where 1 = 0"));
+            inNewTransaction(() -> jdbc.queryForList("select term from " + table + " where 1 = 0"));
             return true;
         } catch (BadSqlGrammarException e) {
             return false;
@@ -181,10 +181,10 @@ final class FenceTable {
      * Runs a statement in a transaction of its own, so that a failure or an implicit commit does not affect that of the
      * caller.
      */
-    private void alone(Runnable statement) {
-        TransactionTemplate own = new TransactionTemplate(transactions);
-        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        own.executeWithoutResult(status -> statement.run());
+    private void inNewTransaction(Runnable statement) {
+        TransactionTemplate template = new TransactionTemplate(transactions);
+        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        template.executeWithoutResult(status -> statement.run());
     }
 
     private String script() {

@@ -23,7 +23,7 @@ final class ElectionWait {
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     /** While nobody leads, a method gets one warning in this time for the same kind of cause. */
-    private static final Duration QUIET = Duration.ofMinutes(10);
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(10);
 
     private enum Cause {
         NOT_STARTED,
@@ -59,7 +59,7 @@ final class ElectionWait {
             }
             // The node ends the wait. This bound is for a node whose clock is frozen, as in a test.
             decided.get(bound.plusSeconds(1).toMillis(), TimeUnit.MILLISECONDS);
-            led(method);
+            onLeaderElected(method);
             return true;
         } catch (ExecutionException e) {
             if (e.getCause() instanceof TimeoutException timeout) {
@@ -84,7 +84,7 @@ final class ElectionWait {
     }
 
     /** A node leads, so the next time without a leader gets a warning again. */
-    void led(LeaderOnlyMethod method) {
+    void onLeaderElected(LeaderOnlyMethod method) {
         if (!warnedAt.isEmpty()) {
             warnedAt.remove(new Warning(method, Cause.NO_LEADER));
         }
@@ -126,8 +126,8 @@ final class ElectionWait {
         long now = System.nanoTime();
         Warning warning = new Warning(method, cause);
         Long last = warnedAt.putIfAbsent(warning, now);
-        boolean isNews = last == null || (now - last >= QUIET.toNanos() && warnedAt.replace(warning, last, now));
-        logger.atLevel(isNews ? Level.WARN : Level.DEBUG)
+        boolean shouldWarn = last == null || (now - last >= WARNING_INTERVAL.toNanos() && warnedAt.replace(warning, last, now));
+        logger.atLevel(shouldWarn ? Level.WARN : Level.DEBUG)
                 .addKeyValue("election", method.election())
                 .log(
                         "A call of the @LeaderOnly method {} in the election {} was skipped: {}",

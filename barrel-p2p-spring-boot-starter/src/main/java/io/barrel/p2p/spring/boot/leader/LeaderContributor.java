@@ -47,7 +47,7 @@ final class LeaderContributor implements EndpointContributor {
                 .map(LeadersDescriptor.Led::of)
                 .orElseThrow(() -> P2pOperationException.notFound(
                         "unknown_election",
-                        "No present member takes part in the election '" + P2pOperationException.shown(name) + "'."));
+                        "No present member takes part in the election '" + P2pOperationException.sanitize(name) + "'."));
     }
 
     private Optional<Election> find(String name) {
@@ -80,7 +80,7 @@ final class LeaderContributor implements EndpointContributor {
         }
         throw P2pOperationException.badRequest(
                 "malformed_input",
-                "'abstain' must be a time from 0s to 1d, such as 5m, found '" + P2pOperationException.shown(text)
+                "'abstain' must be a time from 0s to 1d, such as 5m, found '" + P2pOperationException.sanitize(text)
                         + "'.");
     }
 }

@@ -48,17 +48,17 @@ final class LeaderOnlyExecutor implements Drainable {
     Subscription enter(String election) {
         finished = null;
         wait.start();
-        Candidacy own = given.get()
+        Candidacy supplied = given.get()
                 .filter(candidacy -> candidacy.election().equals(election))
                 .findFirst()
                 .orElse(null);
-        Candidacy candidacy = own == null ? leaders.get().campaign(election) : own;
+        Candidacy candidacy = supplied == null ? leaders.get().campaign(election) : supplied;
         Subscription listening = candidacy.listen(leadership -> interruptFormer());
         candidacies.add(candidacy);
         return () -> {
             candidacies.remove(candidacy);
             listening.close();
-            if (own == null) {
+            if (supplied == null) {
                 candidacy.close();
             }
         };
@@ -72,13 +72,13 @@ final class LeaderOnlyExecutor implements Drainable {
     Object call(LeaderOnlyMethod method, MethodInvocation invocation) throws Throwable {
         Leadership leadership = leadership(method);
         if (leadership == null) {
-            return method.nothing();
+            return method.skippedResult();
         }
         Call call = new Call(leadership, method.interrupt());
         calls.add(call);
         try {
             boolean begins = finished == null || CurrentLeadership.isOf(method.election());
-            return begins && leadership.isHeld() ? CurrentLeadership.proceed(leadership, invocation) : method.nothing();
+            return begins && leadership.isHeld() ? CurrentLeadership.proceed(leadership, invocation) : method.skippedResult();
         } finally {
             call.end();
             calls.remove(call);
@@ -97,7 +97,7 @@ final class LeaderOnlyExecutor implements Drainable {
         }
         Leadership leadership = candidacy.leadership().orElse(null);
         if (leadership != null || stopping) {
-            wait.led(method);
+            wait.onLeaderElected(method);
             return leadership;
         }
         return wait.await(method, candidacy) ? candidacy.leadership().orElse(null) : null;

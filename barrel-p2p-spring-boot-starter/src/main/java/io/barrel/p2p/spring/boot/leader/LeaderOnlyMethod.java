@@ -137,7 +137,7 @@ record LeaderOnlyMethod(
 
     /** What a call returns if the method does not run. */
     @Nullable
-    Object nothing() {
+    Object skippedResult() {
         if (returned == Optional.class) {
             return Optional.empty();
         }

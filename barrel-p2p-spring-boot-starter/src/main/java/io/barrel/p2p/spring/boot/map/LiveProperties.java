@@ -111,7 +111,7 @@ final class LiveProperties implements MapListener<String, String>, ReplicatedSta
     }
 
     private void set(String property, String value) {
-        if (source.takes(property) && !value.equals(source.getProperty(property))) {
+        if (source.accepts(property) && !value.equals(source.getProperty(property))) {
             // First, so that a lazy bean is created without the value.
             forEachBean(property, (bean, instance) -> originals(bean).remember(instance, name(property)));
             source.getSource().put(property, value);

@@ -18,7 +18,7 @@ final class LivePropertySource extends EnumerablePropertySource<Map<String, Stri
     }
 
     /** Whether a property may come from here. */
-    boolean takes(String property) {
+    boolean accepts(String property) {
         return prefixes.stream().anyMatch(prefix -> property.startsWith(prefix + "."));
     }
 

@@ -60,7 +60,7 @@ final class ScatterGather<T> {
         result.whenComplete((all, failure) -> {
             if (result.isCancelled()) {
                 left.clear();
-                inFlight.values().forEach(asked -> asked.cancel(true));
+                inFlight.values().forEach(requested -> requested.cancel(true));
             }
         });
         for (int i = 0; i < MAX_IN_FLIGHT; i++) {
@@ -84,13 +84,13 @@ final class ScatterGather<T> {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the callback does not fail
     private void send(NodeId node) {
-        CompletableFuture<T> asked = request(node);
-        inFlight.put(node, asked);
+        CompletableFuture<T> requested = request(node);
+        inFlight.put(node, requested);
         if (result.isCancelled()) {
-            asked.cancel(true);
+            requested.cancel(true);
         }
-        asked.whenComplete((value, failure) -> {
-            inFlight.remove(node, asked);
+        requested.whenComplete((value, failure) -> {
+            inFlight.remove(node, requested);
             replies.add(new MemberReply<>(node, value, failure));
             if (pending.decrementAndGet() == 0) {
                 result.complete(replies.stream()

@@ -107,7 +107,7 @@ final class CronRecurrence implements Recurrence {
                 return null;
             }
             ZoneOffsetTransition change = rules.getTransition(tick);
-            if (change != null && change.isGap() && leavesOut(change, tick.toLocalDate())) {
+            if (change != null && change.isGap() && skipsDay(change, tick.toLocalDate())) {
                 after = justBefore(tick.toLocalDate().plusDays(1).atStartOfDay());
                 continue;
             }
@@ -124,7 +124,7 @@ final class CronRecurrence implements Recurrence {
     }
 
     /** Whether a whole day is skipped, as in a country that moved across the date line. */
-    private static boolean leavesOut(ZoneOffsetTransition gap, LocalDate day) {
+    private static boolean skipsDay(ZoneOffsetTransition gap, LocalDate day) {
         return !gap.getDateTimeBefore().isAfter(day.atStartOfDay())
                 && !gap.getDateTimeAfter().isBefore(day.plusDays(1).atStartOfDay());
     }

@@ -14,11 +14,11 @@ final class JobOperations {
     static void await(CompletionStage<Void> operation) {
         NodeCalls.await(
                 operation.exceptionallyCompose(failure -> failure.getCause() instanceof JobOperationException refusal
-                        ? CompletableFuture.failedFuture(answer(refusal))
+                        ? CompletableFuture.failedFuture(toOperationException(refusal))
                         : operation));
     }
 
-    private static P2pOperationException answer(JobOperationException refusal) {
+    private static P2pOperationException toOperationException(JobOperationException refusal) {
         String reason = refusal.getMessage() + ".";
         return switch (refusal.reason()) {
             case UNKNOWN_JOB -> P2pOperationException.notFound("unknown_job", reason);

@@ -46,7 +46,7 @@ final class ReminderContributor implements EndpointContributor {
             throw absent(
                     node,
                     "unknown_topic",
-                    "There are no reminders of a topic '" + P2pOperationException.shown(topic) + "'.");
+                    "There are no reminders of a topic '" + P2pOperationException.sanitize(topic) + "'.");
         }
         return RemindersDescriptor.Content.of(topic, reminders);
     }
@@ -60,7 +60,7 @@ final class ReminderContributor implements EndpointContributor {
                 throw absent(
                         node,
                         "unknown_reminder",
-                        "The topic has no reminder '" + P2pOperationException.shown(name)
+                        "The topic has no reminder '" + P2pOperationException.sanitize(name)
                                 + "' to come, or its handler is at work.");
             }
             audit.record("P2P_REMINDER_CHANGED", Map.of("topic", topic, "reminder", name, "change", change));

@@ -43,7 +43,7 @@ final class ScheduleContributor implements EndpointContributor {
                 return SchedulesDescriptor.Scheduled.withRuns(job);
             }
         }
-        throw absent(node, "unknown_job", "The cluster has no job '" + P2pOperationException.shown(name) + "'.");
+        throw absent(node, "unknown_job", "The cluster has no job '" + P2pOperationException.sanitize(name) + "'.");
     }
 
     private SchedulesDescriptor.Change change(OperationCall call) {

@@ -43,14 +43,14 @@ record ScheduledMethod(String name, Recurrence recurrence, JobOptions options, B
      * @throws InvalidMethodException if the method cannot be scheduled like this
      */
     static @Nullable ScheduledMethod of(AnnotatedMethod method, P2pScheduled annotation, String name) {
-        requireAlone(method);
+        requireNoConflictingAnnotation(method);
         Recurrence recurrence = recurrence(method, annotation);
         return recurrence == null
                 ? null
                 : new ScheduledMethod(name, recurrence, options(method, annotation), bind(method));
     }
 
-    private static void requireAlone(AnnotatedMethod method) {
+    private static void requireNoConflictingAnnotation(AnnotatedMethod method) {
         if (AnnotatedElementUtils.hasAnnotation(method.method(), Scheduled.class)) {
             throw method.invalid(
                     "is also @Scheduled, which runs it on every node", "Remove one of the two annotations.", null);

@@ -30,25 +30,25 @@ final class DeclaredExceptions {
 
     private final List<Class<?>> declared;
     private final JacksonPayloadConverter values;
-    private final Set<Class<?>> unmade;
+    private final Set<Class<?>> warnedTypes;
 
     /**
      * Reads the exceptions that a method declares.
      *
-     * @param unmade exceptions for which the log already has a warning that they cannot be written or created
+     * @param warnedTypes exceptions for which the log already has a warning that they cannot be written or created
      */
-    DeclaredExceptions(ServiceMethod method, JacksonPayloadConverter values, Set<Class<?>> unmade) {
+    DeclaredExceptions(ServiceMethod method, JacksonPayloadConverter values, Set<Class<?>> warnedTypes) {
         this.declared =
                 method.exceptions().stream().filter(type -> !ANY.contains(type)).toList();
         this.values = values;
-        this.unmade = unmade;
+        this.warnedTypes = warnedTypes;
     }
 
     /**
      * The exception with which a call fails after the method has thrown one. If that is declared, it also has the data that callers need to
      * create it.
      */
-    Throwable told(Throwable thrown) {
+    Throwable toRemoteFailure(Throwable thrown) {
         Throwable failure = ReplyReader.cause(thrown);
         if (declared.stream().noneMatch(type -> type.isInstance(failure))) {
             return thrown;
@@ -69,7 +69,7 @@ final class DeclaredExceptions {
     }
 
     private void warnOfUnwritten(Throwable failure, String reason) {
-        if (unmade.add(failure.getClass())) {
+        if (warnedTypes.add(failure.getClass())) {
             logger.atWarn()
                     .addKeyValue("reason", reason)
                     .log(
@@ -104,11 +104,11 @@ final class DeclaredExceptions {
             ExceptionEnvelope envelope = ExceptionEnvelope.read(RawPayload.bytes(remote.payload()));
             for (String name : envelope.types()) {
                 Class<?> type = find(name);
-                Throwable made = type == null ? null : new ExceptionFactory(type, values).make(envelope, remote);
-                if (made != null) {
-                    return made;
+                Throwable created = type == null ? null : new ExceptionFactory(type, values).create(envelope, remote);
+                if (created != null) {
+                    return created;
                 }
-                if (type != null && unmade.add(type)) {
+                if (type != null && warnedTypes.add(type)) {
                     logger.atWarn()
                             .addKeyValue("node", remote.node())
                             .log(
@@ -131,7 +131,7 @@ final class DeclaredExceptions {
      */
     private @Nullable Class<?> find(String name) {
         for (Class<?> type : declared) {
-            Class<?> found = type.getName().equals(name) ? type : below(type, name);
+            Class<?> found = type.getName().equals(name) ? type : loadSubclass(type, name);
             if (found != null && !Modifier.isAbstract(found.getModifiers())) {
                 return found;
             }
@@ -139,8 +139,8 @@ final class DeclaredExceptions {
         return null;
     }
 
-    private static @Nullable Class<?> below(Class<?> type, String name) {
-        if (ServiceContract.isOfALibrary(type) || ServiceContract.isOfALibrary(name)) {
+    private static @Nullable Class<?> loadSubclass(Class<?> type, String name) {
+        if (ServiceContract.isLibraryType(type) || ServiceContract.isLibraryType(name)) {
             return null;
         }
         try {

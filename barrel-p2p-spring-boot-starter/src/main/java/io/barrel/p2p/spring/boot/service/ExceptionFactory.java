@@ -49,18 +49,18 @@ final class ExceptionFactory {
      * A candidate for creating the exception.
      *
      * @param arguments the values of its parameters
-     * @param told how many of them were sent
+     * @param sentCount how many of them were sent
      * @param guessed whether a parameter gets the message only because no property fits
      */
-    private record Way(Executable creator, List<@Nullable Object> arguments, int told, boolean guessed) {}
+    private record Candidate(Executable creator, List<@Nullable Object> arguments, int sentCount, boolean guessed) {}
 
     /** Creates the exception. If it has no cause, this is the failure of the call. Returns null if the exception cannot be created. */
     @Nullable
-    Throwable make(ExceptionEnvelope envelope, Throwable cause) {
+    Throwable create(ExceptionEnvelope envelope, Throwable cause) {
         return creators()
-                .flatMap(creator -> Stream.ofNullable(way(creator, envelope, cause)))
-                .sorted(Comparator.comparingInt(Way::told).reversed())
-                .flatMap(way -> Stream.ofNullable(make(way, envelope, cause)))
+                .flatMap(creator -> Stream.ofNullable(candidateFor(creator, envelope, cause)))
+                .sorted(Comparator.comparingInt(Candidate::sentCount).reversed())
+                .flatMap(candidate -> Stream.ofNullable(create(candidate, envelope, cause)))
                 .findFirst()
                 .orElse(null);
     }
@@ -79,10 +79,10 @@ final class ExceptionFactory {
         return (marked.isEmpty() ? all : marked).stream();
     }
 
-    private @Nullable Way way(Executable creator, ExceptionEnvelope envelope, Throwable cause) {
+    private @Nullable Candidate candidateFor(Executable creator, ExceptionEnvelope envelope, Throwable cause) {
         Parameter[] parameters = creator.getParameters();
         @Nullable Object[] arguments = new Object[parameters.length];
-        int told = 0;
+        int sent = 0;
         boolean guessed = false;
         for (int i = 0; i < parameters.length; i++) {
             Parameter parameter = parameters[i];
@@ -92,22 +92,22 @@ final class ExceptionFactory {
             if (value != null || properties.containsKey(name)) {
                 // A property that the other node does not have is null, zero or false, as in any payload.
                 arguments[i] = read(value, parameter.getParameterizedType());
-                told += value == null ? 0 : 1;
+                sent += value == null ? 0 : 1;
             } else if (parameter.getType().isInstance(cause)) {
                 arguments[i] = cause;
             } else if (parameter.getType() == String.class && !guessed) {
                 arguments[i] = envelope.message();
                 guessed = true;
-                told++;
+                sent++;
             } else {
                 return null;
             }
         }
-        return new Way(creator, Arrays.asList(arguments), told, guessed);
+        return new Candidate(creator, Arrays.asList(arguments), sent, guessed);
     }
 
-    private @Nullable Object read(@Nullable ByteBuffer told, Type as) {
-        ByteBuffer value = told == null ? NULL : told;
+    private @Nullable Object read(@Nullable ByteBuffer sent, Type as) {
+        ByteBuffer value = sent == null ? NULL : sent;
         if (!(as instanceof Class<?> raw) || !raw.isPrimitive()) {
             return values.convertPart(value.duplicate(), as);
         }
@@ -115,41 +115,41 @@ final class ExceptionFactory {
         return number == null ? Array.get(Array.newInstance(raw, 1), 0) : number;
     }
 
-    private @Nullable Throwable make(Way way, ExceptionEnvelope envelope, Throwable cause) {
-        Throwable made;
+    private @Nullable Throwable create(Candidate candidate, ExceptionEnvelope envelope, Throwable cause) {
+        Throwable created;
         try {
-            made = Objects.requireNonNull(call(way));
+            created = Objects.requireNonNull(call(candidate));
             for (ExceptionProperty property : properties.values()) {
                 ByteBuffer value = envelope.properties().get(property.name());
                 if (value != null && !Modifier.isFinal(property.field().getModifiers())) {
-                    property.set(made, read(value, property.field().getGenericType()));
+                    property.set(created, read(value, property.field().getGenericType()));
                 }
             }
-            if ((way.guessed() || way.told() == 0) && !Objects.equals(made.getMessage(), envelope.message())) {
+            if ((candidate.guessed() || candidate.sentCount() == 0) && !Objects.equals(created.getMessage(), envelope.message())) {
                 return null;
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            logger.debug("{} cannot be created with {}", type.getName(), way.creator(), ConversionFailures.redact(e));
+            logger.debug("{} cannot be created with {}", type.getName(), candidate.creator(), ConversionFailures.redact(e));
             return null;
         }
-        if (made.getCause() == null) {
+        if (created.getCause() == null) {
             try {
-                made.initCause(cause);
+                created.initCause(cause);
             } catch (IllegalStateException e) {
                 // It was created with an explicit null as its cause.
-                made.addSuppressed(cause);
+                created.addSuppressed(cause);
             }
         }
-        return made;
+        return created;
     }
 
-    private static @Nullable Throwable call(Way way) throws ReflectiveOperationException {
-        if (way.creator() instanceof Constructor<?> constructor) {
+    private static @Nullable Throwable call(Candidate candidate) throws ReflectiveOperationException {
+        if (candidate.creator() instanceof Constructor<?> constructor) {
             ReflectionUtils.makeAccessible(constructor);
-            return (Throwable) constructor.newInstance(way.arguments().toArray());
+            return (Throwable) constructor.newInstance(candidate.arguments().toArray());
         }
-        Method method = (Method) way.creator();
+        Method method = (Method) candidate.creator();
         ReflectionUtils.makeAccessible(method);
-        return (Throwable) method.invoke(null, way.arguments().toArray());
+        return (Throwable) method.invoke(null, candidate.arguments().toArray());
     }
 }

@@ -25,7 +25,7 @@ record ExceptionProperty(String name, Field field, @Nullable Method accessor) {
     /** The properties of a class and of those of its superclasses that belong to the application. */
     static List<ExceptionProperty> of(Class<?> type) {
         List<ExceptionProperty> properties = new ArrayList<>();
-        for (Class<?> of = type; of != null && !ServiceContract.isOfALibrary(of); of = of.getSuperclass()) {
+        for (Class<?> of = type; of != null && !ServiceContract.isLibraryType(of); of = of.getSuperclass()) {
             for (Field field : of.getDeclaredFields()) {
                 Method accessor = accessor(of, field);
                 if (!Modifier.isStatic(field.getModifiers())

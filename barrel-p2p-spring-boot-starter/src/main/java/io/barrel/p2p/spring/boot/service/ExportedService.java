@@ -30,7 +30,7 @@ record ExportedService(
         boolean isOrdered)
         implements MessageHandler {
 
-    private static final MessageResponder answers = new MessageResponder(LoggerFactory.getLogger(P2pService.class));
+    private static final MessageResponder responder = new MessageResponder(LoggerFactory.getLogger(P2pService.class));
 
     @Override
     public CompletionStage<ByteBuffer> onMessage(Message message) {
@@ -40,14 +40,14 @@ record ExportedService(
             call = calls.read(message.payload());
             method = find(call.signature());
         } catch (PayloadException e) {
-            return answers.refuse(message, bean, e);
+            return responder.refuse(message, bean, e);
         }
         CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
-        answers.answer(message, method.called(), call, method.reply()).whenComplete((reply, failure) -> {
+        responder.respond(message, method.called(), call, method.reply()).whenComplete((reply, failure) -> {
             if (failure == null) {
                 result.complete(reply);
             } else {
-                result.completeExceptionally(method.exceptions().told(failure));
+                result.completeExceptionally(method.exceptions().toRemoteFailure(failure));
             }
         });
         return result;

@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class JsonCalls {
 
     private final JacksonPayloadConverter values;
-    private final Set<Class<?>> unmade = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> warnedTypes = ConcurrentHashMap.newKeySet();
 
     JsonCalls(JsonMapper mapper) {
         this.values = new JacksonPayloadConverter(mapper);
@@ -64,7 +64,7 @@ final class JsonCalls {
 
     /** The exceptions that a method declares. */
     DeclaredExceptions exceptions(ServiceMethod method) {
-        return new DeclaredExceptions(method, values, unmade);
+        return new DeclaredExceptions(method, values, warnedTypes);
     }
 
     /** Reads the result of a method. Throws a {@code JacksonException} if that is not of the type. */

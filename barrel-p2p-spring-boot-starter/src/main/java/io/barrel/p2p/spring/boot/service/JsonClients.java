@@ -85,7 +85,7 @@ final class JsonClients implements P2pClients {
     /** Clients can only return these two types of stages. */
     private static void requireStage(String owner, ServiceMethod method) {
         Class<?> returned = method.method().getReturnType();
-        if (method.returned().later() && !returned.isAssignableFrom(CompletableFuture.class)) {
+        if (method.returned().async() && !returned.isAssignableFrom(CompletableFuture.class)) {
             throw new InvalidMethodException(
                     owner + " has the method " + method.method().getName() + ", which returns a " + returned.getName(),
                     "Return a CompletionStage or a CompletableFuture.",

@@ -69,22 +69,22 @@ final class P2pServiceRegistrar extends BeanRegistrar {
     @Override
     public void afterSingletonsInstantiated() {
         super.afterSingletonsInstantiated();
-        readiness.get().onChange(this::follow);
+        readiness.get().onChange(this::syncWithReadiness);
     }
 
     @Override
     public synchronized void start() {
         started = true;
-        if (!services.isEmpty() && registry.get() instanceof LocalServices own) {
-            services.forEach((name, service) -> local.add(own.registerLocally(name, service)));
+        if (!services.isEmpty() && registry.get() instanceof LocalServices localServices) {
+            services.forEach((name, service) -> local.add(localServices.registerLocally(name, service)));
         }
-        follow();
+        syncWithReadiness();
     }
 
     @Override
     public synchronized void stop() {
         started = false;
-        follow();
+        syncWithReadiness();
     }
 
     @Override
@@ -92,7 +92,7 @@ final class P2pServiceRegistrar extends BeanRegistrar {
         return started;
     }
 
-    private synchronized void follow() {
+    private synchronized void syncWithReadiness() {
         boolean offer = started && readiness.get().isAccepting();
         if (offer && !super.isRunning()) {
             super.start();

@@ -66,7 +66,7 @@ final class ServiceClient implements InvocationHandler {
         }
         CompletionStage<ByteBuffer> reply = request.send(payload, called.repeatable());
         Type type = called.returned().type();
-        return called.returned().later()
+        return called.returned().async()
                 ? ReplyReader.from(
                         reply,
                         result -> calls.result(result, type),
@@ -102,10 +102,10 @@ final class ServiceClient implements InvocationHandler {
         } catch (InterruptedException e) {
             reply.toCompletableFuture().cancel(true);
             Thread.currentThread().interrupt();
-            CancellationException gaveUp =
+            CancellationException cancellation =
                     new CancellationException("interrupted while " + called.text() + " of " + service + " was called");
-            gaveUp.initCause(e);
-            throw gaveUp;
+            cancellation.initCause(e);
+            throw cancellation;
         }
     }
 

@@ -43,7 +43,7 @@ record ServiceContract(Map<Signature, ServiceMethod> methods) {
             return of(owner, bean, ofInterface(type));
         }
         Class<?>[] own =
-                Stream.of(implemented).filter(each -> !isOfALibrary(each)).toArray(Class<?>[]::new);
+                Stream.of(implemented).filter(each -> !isLibraryType(each)).toArray(Class<?>[]::new);
         return of(owner, bean, own.length == 1 ? ofInterface(own[0]) : ofClass(bean, implemented));
     }
 
@@ -71,16 +71,16 @@ record ServiceContract(Map<Signature, ServiceMethod> methods) {
                 .filter(method -> !method.isSynthetic())
                 .filter(method -> !ReflectionUtils.isObjectMethod(method))
                 .filter(method -> Stream.of(implemented)
-                        .noneMatch(each -> isOfALibrary(each)
+                        .noneMatch(each -> isLibraryType(each)
                                 && ClassUtils.hasMethod(each, method.getName(), method.getParameterTypes())));
     }
 
     /** Whether a class belongs to Java, Jakarta or Spring. */
-    static boolean isOfALibrary(Class<?> type) {
-        return isOfALibrary(type.getName());
+    static boolean isLibraryType(Class<?> type) {
+        return isLibraryType(type.getName());
     }
 
-    static boolean isOfALibrary(String type) {
+    static boolean isLibraryType(String type) {
         return LIBRARIES.stream().anyMatch(type::startsWith);
     }
 

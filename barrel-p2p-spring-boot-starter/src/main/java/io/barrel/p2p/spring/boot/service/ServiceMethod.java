@@ -52,7 +52,7 @@ record ServiceMethod(
                 .map(parameter -> DeclaredTypes.resolve(parameter, type))
                 .toList();
         for (Type parameter : parameters) {
-            if (ReturnType.isLater(parameter)
+            if (ReturnType.isAsyncType(parameter)
                     || AutoCloseable.class.isAssignableFrom(
                             ResolvableType.forType(parameter).toClass())) {
                 throw new InvalidMethodException(
@@ -65,7 +65,7 @@ record ServiceMethod(
         Type result = DeclaredTypes.resolve(SuspendFunctions.returnType(method), type);
         ReturnType returned =
                 KotlinDetector.isSuspendingFunction(method) ? new ReturnType(result, true) : ReturnType.of(result);
-        if (returned.isNeverThere()) {
+        if (returned.isNestedAsync()) {
             throw new InvalidMethodException(
                     owner + " has the method " + method.getName() + ", which returns a "
                             + returned.type().getTypeName() + " that cannot be written as JSON",

@@ -38,7 +38,7 @@ final class ServiceReflectiveProcessor implements ReflectiveProcessor {
     }
 
     private static void registerException(ReflectionHints hints, Class<?> exception) {
-        for (Class<?> type = exception; !ServiceContract.isOfALibrary(type); type = type.getSuperclass()) {
+        for (Class<?> type = exception; !ServiceContract.isLibraryType(type); type = type.getSuperclass()) {
             hints.registerType(
                     type,
                     MemberCategory.INVOKE_DECLARED_CONSTRUCTORS,

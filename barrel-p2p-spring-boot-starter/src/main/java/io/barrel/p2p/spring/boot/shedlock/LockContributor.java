@@ -53,7 +53,7 @@ final class LockContributor implements EndpointContributor {
 
     private void free(String name) {
         Result result = whileRunning(node, () -> await(node.locks().free(name)));
-        String shown = P2pOperationException.shown(name);
+        String shown = P2pOperationException.sanitize(name);
         if (result == Result.REFUSED) {
             throw absent(node, "unknown_lock", "No lock '" + shown + "' is held, or a node of e3651f1 has it.");
         }

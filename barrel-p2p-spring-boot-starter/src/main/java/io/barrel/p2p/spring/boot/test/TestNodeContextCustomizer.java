@@ -34,7 +34,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
     private static final String DATA_DIR = P2pProperties.PREFIX + ".data-dir";
 
     /** Set to an empty value, so that their defaults apply. */
-    private static final Set<String> APART = Set.of(
+    private static final Set<String> ISOLATED_PROPERTIES = Set.of(
             "contact-nodes",
             "discovery.backends",
             "discovery.dir",
@@ -53,18 +53,18 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
             directory.setLazyInit(true);
             registry.registerBeanDefinition(DIRECTORY, directory);
             // Only at that point all properties of the test are set.
-            context.addBeanFactoryPostProcessor(beans -> setApart(beans, context.getEnvironment()));
+            context.addBeanFactoryPostProcessor(beans -> isolate(beans, context.getEnvironment()));
         }
     }
 
-    private void setApart(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+    private void isolate(ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
         if (beans.getBeanNamesForType(P2pProperties.class, true, false).length == 0) {
             return;
         }
         TestPropertyOverrides written = new TestPropertyOverrides(environment, output);
         Map<String, Object> values = new TreeMap<>();
         Set<String> unused = new TreeSet<>();
-        for (String name : APART) {
+        for (String name : ISOLATED_PROPERTIES) {
             String property = P2pProperties.PREFIX + "." + name;
             if (!written.aboveApplication(property)) {
                 Map<String, Object> ofTest = written.inFiles(property);

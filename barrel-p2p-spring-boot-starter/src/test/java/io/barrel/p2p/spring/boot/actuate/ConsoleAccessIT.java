@@ -169,7 +169,7 @@ class ConsoleAccessIT extends InBrowserTest {
     }
 
     @Test
-    void nodeThatDoesNotAnswerIsSaidToBeSilentUntilItIsBack() {
+    void nodeThatDoesNotAnswerIsShownAsSilentUntilItIsBack() {
         page().open(guarded().uri("/actuator/p2p"));
 
         browser().network(false);

@@ -166,7 +166,7 @@ abstract class ConsoleContract {
     }
 
     @Test
-    void overlayIsWhatTheMembersTell() throws Exception {
+    void overlayIsWhatTheMembersReport() throws Exception {
         String overlay = get(context(), "/actuator/p2p/overlay", "").body();
 
         assertJson("""

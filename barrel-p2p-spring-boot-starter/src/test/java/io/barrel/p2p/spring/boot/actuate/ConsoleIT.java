@@ -425,7 +425,7 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void refusalOfTheNodeIsToldInItsOwnWords() {
+    void refusalOfTheNodeIsReportedInItsOwnWords() {
         browser().find(page().button("rotate/rollback-certificate")).click();
         browser().find(By.cssSelector("dialog button.decisive")).click();
 

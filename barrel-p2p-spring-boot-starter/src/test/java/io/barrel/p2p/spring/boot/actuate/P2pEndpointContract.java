@@ -438,7 +438,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
     }
 
     @Test
-    void failedOperationSaysWhyWithoutAStackTrace() {
+    void failedOperationReportsWhyWithoutAStackTrace() {
         unrestricted = true;
         TrustStoreFullException full = mock(TrustStoreFullException.class);
         given(full.getMessage()).willReturn("the trust store is full");

@@ -38,7 +38,7 @@ class P2pHealthIndicatorTests {
     }
 
     @Test
-    void nodeThatAllContactsRefuseIsOutOfServiceAndSaysWhy() {
+    void nodeThatAllContactsRefuseIsOutOfServiceAndReportsWhy() {
         JoinAttempts silent = new JoinAttempts(2, 0, Map.of("a@h at h:1", "nothing answered"));
         JoinAttempts refused = new JoinAttempts(2, 1, Map.of("a@h at h:1", "it refuses this node"));
 
@@ -169,7 +169,7 @@ class P2pHealthIndicatorTests {
     }
 
     @Test
-    void detailsTellViewsMembersAndWhereTheDataAre() {
+    void detailsReportViewsMembersAndWhereTheDataAre() {
         assertThat(health(MockNode.in(NodeState.JOINED), 0).getDetails())
                 .hasToString("{state=joined, activePeers=1, passivePeers=1, minimumPeers=0,"
                         + " members={alive=1, suspect=0, dead=1, left=0},"
@@ -177,7 +177,7 @@ class P2pHealthIndicatorTests {
     }
 
     @Test
-    void detailsTellSinceWhenANodeIsIsolated() {
+    void detailsReportSinceWhenANodeIsIsolated() {
         assertThat(health(MockNode.in(NodeState.ISOLATED), 0).getDetails())
                 .containsEntry("isolatedSince", MockNode.START.toString());
     }

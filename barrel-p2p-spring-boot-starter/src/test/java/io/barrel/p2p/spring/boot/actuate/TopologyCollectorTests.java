@@ -94,7 +94,7 @@ class TopologyCollectorTests {
     }
 
     @Test
-    void manyWhoLookAskNoMoreThanOne() {
+    void manyCallersCauseNoMoreRequestsThanOne() {
         members(1);
         TopologyCollector survey = new TopologyCollector(mock.node, LONG, LONG);
 

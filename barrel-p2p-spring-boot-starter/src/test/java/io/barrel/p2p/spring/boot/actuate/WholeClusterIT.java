@@ -105,7 +105,7 @@ class WholeClusterIT extends InBrowserTest {
     }
 
     @Test
-    void memberThatDiesIsSuspectedThenDeadAndHistoryTellsWhoseWordThatIs() {
+    void memberThatDiesIsSuspectedThenDeadAndHistoryReportsWhoseWordThatIs() {
         TestNode victim = others().node(4);
         others().crash(victim);
 

@@ -75,7 +75,7 @@ class BesideOthersTests {
     }
 
     @Test
-    void lazyBeansHearAndServe() {
+    void lazyBeansListenAndServe() {
         try (NodeApplication other =
                         NodeApplication.start(WebApplicationType.NONE, List.of(), directory.resolve("other"));
                 NodeApplication lazy = NodeApplication.start(

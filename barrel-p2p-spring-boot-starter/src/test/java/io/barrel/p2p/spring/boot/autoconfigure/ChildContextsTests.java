@@ -51,7 +51,7 @@ class ChildContextsTests {
             new ApplicationContextRunner().withConfiguration(STARTER).withBean(BarrelP2p.class, () -> mock.node);
 
     @Test
-    void beansOfAChildWithoutTheStarterHearHandleAndServeUntilItCloses() {
+    void beansOfAChildWithoutTheStarterListenHandleAndServeUntilItCloses() {
         runner.run(parent -> {
             try (var child = child(parent, Desk.class)) {
                 assertThatDeskIsCalled(child);
@@ -90,7 +90,7 @@ class ChildContextsTests {
     }
 
     @Test
-    void siblingsHearEachForItself() {
+    void siblingsReceiveIndependently() {
         runner.run(parent -> {
             try (var one = child(parent, Hearing.class);
                     var other = child(parent, Hearing.class)) {
@@ -106,7 +106,7 @@ class ChildContextsTests {
     }
 
     @Test
-    void childThatIsStoppedAndStartedHearsAgain() {
+    void childThatIsStoppedAndStartedReceivesAgain() {
         runner.run(parent -> {
             try (var child = child(parent, Hearing.class)) {
                 child.stop();
@@ -190,7 +190,7 @@ class ChildContextsTests {
     }
 
     @Test
-    void childWithoutTheStarterHearsOfTheNodeUntilItCloses() {
+    void childWithoutTheStarterReceivesNodeEventsUntilItCloses() {
         runner.run(parent -> {
             Attending attending;
             try (var child = child(parent, Attending.class);
@@ -220,7 +220,7 @@ class ChildContextsTests {
     }
 
     @Test
-    void listenerThatParentAndChildBothHaveHearsOnceAsBefore(CapturedOutput output) {
+    void listenerThatParentAndChildBothHaveReceivesOnceAsBefore(CapturedOutput output) {
         runner.withBean("attending", Attending.class).run(parent -> {
             try (var child = new AnnotationConfigApplicationContext()) {
                 child.setParent(parent);

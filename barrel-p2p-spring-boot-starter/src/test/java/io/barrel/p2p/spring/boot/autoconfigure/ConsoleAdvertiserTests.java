@@ -61,7 +61,7 @@ class ConsoleAdvertiserTests {
     }
 
     @Test
-    void applicationTellsItWhileItsEndpointIsExposed() {
+    void applicationAdvertisesItWhileItsEndpointIsExposed() {
         ReactiveWebApplicationContextRunner runner = new ReactiveWebApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         P2pAutoConfiguration.class,

@@ -21,7 +21,7 @@ class DiscoverySelectionTests {
     private final DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
 
     @Test
-    void fileBackendAloneHasSomethingToLookAtByDefault() {
+    void fileBackendAloneHasSomethingToScanByDefault() {
         assertThat(names(Map.of())).containsExactly("file");
     }
 

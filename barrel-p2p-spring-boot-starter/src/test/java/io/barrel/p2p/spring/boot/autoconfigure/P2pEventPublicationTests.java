@@ -133,7 +133,7 @@ class P2pEventPublicationTests {
     }
 
     @Test
-    void parentAndChildHearOfTheNodeOnce() {
+    void parentAndChildReceiveNodeEventsOnce() {
         runner.run(parent -> runner(AutoConfigurations.of(P2pAutoConfiguration.class))
                 .withParent(parent)
                 .withBean(Recording.class)
@@ -146,7 +146,7 @@ class P2pEventPublicationTests {
     }
 
     @Test
-    void parentWithoutTheStarterHearsOfTheNodeOfItsChild() {
+    void parentWithoutTheStarterReceivesNodeEventsOfItsChild() {
         runner(AutoConfigurations.of())
                 .withBean(Recording.class)
                 .run(parent -> runner.withParent(parent).run(child -> {
@@ -182,7 +182,7 @@ class P2pEventPublicationTests {
     }
 
     @Test
-    void parentHearsThroughAMulticasterOfItsOwn() {
+    void parentReceivesThroughAMulticasterOfItsOwn() {
         SimpleApplicationEventMulticaster asynchronous = new SimpleApplicationEventMulticaster();
         asynchronous.setTaskExecutor(new SimpleAsyncTaskExecutor("events-"));
         runner(AutoConfigurations.of())
@@ -201,7 +201,7 @@ class P2pEventPublicationTests {
     }
 
     @Test
-    void lazyListenersHear() {
+    void lazyListenersReceiveEvents() {
         runner.withInitializer(context ->
                         context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor()))
                 .run(context -> {

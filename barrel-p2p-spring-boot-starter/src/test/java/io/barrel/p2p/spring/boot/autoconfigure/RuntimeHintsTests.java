@@ -81,7 +81,7 @@ class RuntimeHintsTests {
     }
 
     @Test
-    void declaredExceptionsCanBeToldAndMade() throws ReflectiveOperationException {
+    void declaredExceptionsCanBeSentAndCreated() throws ReflectiveOperationException {
         assertHint(RuntimeHintsPredicates.reflection()
                 .onConstructorInvocation(NoOffer.class.getDeclaredConstructor(String.class)));
         assertHint(RuntimeHintsPredicates.reflection().onMethodInvocation(NoOffer.class.getMethod("item")));

@@ -143,7 +143,7 @@ class SslBundleTests {
     }
 
     @Test
-    void updateThatCannotBeUsedIsToldAndTheCertificateBeforeStays(CapturedOutput output) throws Exception {
+    void updateThatCannotBeUsedIsReportedAndTheCertificateBeforeStays(CapturedOutput output) throws Exception {
         NodeCertificate first = write(lasting(Duration.ofDays(90)));
         try (NodeApplication node = start("orders@host")) {
             NodeCertificate other = lasting(Duration.ofDays(90));

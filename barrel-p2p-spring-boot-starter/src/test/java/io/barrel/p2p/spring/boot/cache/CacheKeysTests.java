@@ -107,7 +107,7 @@ class CacheKeysTests {
     }
 
     @Test
-    void partsAreToldApart() {
+    void partsAreDistinguished() {
         assertThat(Stream.of(
                                 new SimpleKey(),
                                 new SimpleKey("a", "b"),

@@ -43,7 +43,7 @@ class CachedMethodsTests {
     }
 
     @Test
-    void loadsAreNotTold() {
+    void loadsAreNotBroadcast() {
         assertThat(here.price("apple")).isEqualTo("1.20");
         assertThat(there.price("apple")).isEqualTo("1.20");
         database.put("apple", "1.30");

@@ -106,7 +106,7 @@ class StartFailureTests {
     }
 
     @Test
-    void nodeThatCannotStartSaysWhyAndWhatToDo(CapturedOutput output) {
+    void nodeThatCannotStartReportsWhyAndWhatToDo(CapturedOutput output) {
         doThrow(new NodeStartException(
                         NodeStartException.Kind.BIND_FAILED,
                         "UDP port 9100 is in use.",

@@ -35,7 +35,7 @@ class ErrorsPageTests {
         assertWords("Why a stream failed", StreamFailure.values(), StreamFailure::word);
         assertWords("Why a file was not taken", FileFailure.values(), FileFailure::name);
         assertWords("Why a link was not moved", MigrationException.Reason.values(), MigrationException.Reason::word);
-        assertWords("Why news of another member is refused", Refusal.values(), Refusal::word);
+        assertWords("Why news of another member is refused", Refusal.values(), Refusal::label);
     }
 
     private <T> void assertWords(String heading, T[] values, Function<T, String> word) {

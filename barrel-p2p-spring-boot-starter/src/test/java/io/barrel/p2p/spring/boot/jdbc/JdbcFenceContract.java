@@ -385,7 +385,7 @@ abstract class JdbcFenceContract {
     }
 
     @Test
-    void tableIsCreatedOnceWhoeverIsFirst() throws Exception {
+    void tableIsCreatedOnceRegardlessOfWhoIsFirst() throws Exception {
         JdbcFence other = new JdbcFence(dataSource, transactions, "other_fence");
         List<Future<?>> nodes = new ArrayList<>();
         for (int node = 0; node < 8; node++) {

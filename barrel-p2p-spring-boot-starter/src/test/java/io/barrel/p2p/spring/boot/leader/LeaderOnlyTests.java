@@ -91,7 +91,7 @@ class LeaderOnlyTests {
     }
 
     @Test
-    void lossOfLeadershipInterruptsWhoeverWantsThat() {
+    void lossOfLeadershipInterruptsMethodsThatOptIn() {
         runner.withBean(LongWork.class).run(context -> {
             elections.lead("long");
             LongWork work = context.getBean(LongWork.class);

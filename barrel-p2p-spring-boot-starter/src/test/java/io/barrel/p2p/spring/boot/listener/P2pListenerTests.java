@@ -108,7 +108,7 @@ class P2pListenerTests {
     }
 
     @Test
-    void listenersOfTheSameTopicAndBeanAreToldOfLostBroadcasts() {
+    void listenersOfTheSameTopicAndBeanAreNotifiedOfLostBroadcasts() {
         runner.withBean(Slow.class).run(context -> {
             mock.subscribers.forEach(subscribed -> subscribed.listener().onLagged(new Lagged(subscribed.topic(), 3)));
 

@@ -35,7 +35,7 @@ class CallBeforeTheStartTests {
     private static final String NOT_YET = "this node has not started yet";
 
     @Test
-    void callerIsToldThatTheNodeHasNotStartedAndWhereToCall(@TempDir Path data, CapturedOutput output) {
+    void callerIsInformedThatTheNodeHasNotStartedAndWhereToCall(@TempDir Path data, CapturedOutput output) {
         Eager eager;
         try (NodeApplication application = NodeApplication.start(WebApplicationType.NONE, List.of(Eager.class), data)) {
             eager = application.context.getBean(Eager.class);
@@ -59,7 +59,7 @@ class CallBeforeTheStartTests {
     }
 
     @Test
-    void nothingIsSaidOfAnApplicationThatCallsInTime(@TempDir Path data, CapturedOutput output) {
+    void nothingIsReportedForAnApplicationThatCallsInTime(@TempDir Path data, CapturedOutput output) {
         NodeApplication.start(WebApplicationType.NONE, List.of(), data).close();
 
         assertThat(output).contains("stopped").doesNotContain("Cannot ");

@@ -55,7 +55,7 @@ class FailingHandlerTests {
     }
 
     @Test
-    void whatTheSenderIsToldIsOneShortPrintableLine() {
+    void errorForTheSenderIsOneShortPrintableLine() {
         String hostile = "a\nb\u009b31m\u202ec" + "x".repeat(5_000) + "END";
         runner.withBean(PayloadConverter.class, () -> (payload, type) -> {
                     throw new IllegalArgumentException(hostile);

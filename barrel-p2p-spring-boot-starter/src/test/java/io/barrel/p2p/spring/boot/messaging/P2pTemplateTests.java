@@ -151,7 +151,7 @@ class P2pTemplateTests {
     }
 
     @Test
-    void cancellingTellsTheOtherNode() {
+    void cancellingNotifiesTheOtherNode() {
         runner.run(context -> context.getBean(P2pTemplate.class)
                 .request(MockNode.ACTIVE, "prices", "tea", Price.class)
                 .toCompletableFuture()

@@ -22,7 +22,7 @@ class ReminderContributorTests {
     }
 
     @Test
-    void operatorCancelsOnesThatThereAreAndIsToldWhatIsWrongWithOthers(@TempDir Path data) {
+    void operatorCancelsOnesThatThereAreAndIsShownWhatIsWrongWithOthers(@TempDir Path data) {
         try (NodeApplication node = NodeApplication.start(data, "management.endpoint.p2p.access=unrestricted")) {
             Reminders reminders = node.node().reminders();
             assertThat(reminders

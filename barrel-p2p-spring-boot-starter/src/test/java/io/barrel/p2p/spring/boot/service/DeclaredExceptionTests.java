@@ -168,7 +168,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void codeOfAnExceptionIsToldToo() {
+    void codeOfAnExceptionIsReportedToo() {
         assertThatThrownBy(() -> shop.sell(Failure.CODED))
                 .cause()
                 .isInstanceOfSatisfying(
@@ -239,7 +239,7 @@ class DeclaredExceptionTests {
     }
 
     @Test
-    void whatAnExceptionTellsGrowsAsPayloadsDo() throws NoSuchMethodException {
+    void exceptionPropertiesEvolveAsPayloadsDo() throws NoSuchMethodException {
         assertThat(read("""
                         {"types":["%s"],"message":"x","properties":{"reason":"LAW","others":["LAW","STRIKE"],"days":null}}
                         """.formatted(RefusedException.class.getName())))
@@ -255,8 +255,8 @@ class DeclaredExceptionTests {
         DeclaredExceptions exceptions = exceptions(Shop.class, Shop.class.getMethod("sell", Failure.class));
         Throwable failure = Failure.WRITES_NO_JSON.exception();
 
-        assertThat(exceptions.told(failure)).isSameAs(failure);
-        assertThat(exceptions.told(failure)).isSameAs(failure);
+        assertThat(exceptions.toRemoteFailure(failure)).isSameAs(failure);
+        assertThat(exceptions.toRemoteFailure(failure)).isSameAs(failure);
 
         assertThat(output).containsOnlyOnce(HeavyException.class.getName() + " cannot be written as JSON");
     }

@@ -107,7 +107,7 @@ class P2pClientsTests {
     }
 
     @Test
-    void failuresAreThrownAndToldAsTheyAre() {
+    void failuresAreThrownAndReportedAsTheyAre() {
         List<RuntimeException> failures = List.of(
                 new NoSuchServiceException("shop"),
                 new MessagingException(MessagingFailure.REMOTE_ERROR, MockNode.ACTIVE, "shop", "broken"));

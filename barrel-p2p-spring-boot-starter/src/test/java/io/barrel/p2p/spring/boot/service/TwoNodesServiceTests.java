@@ -111,7 +111,7 @@ class TwoNodesServiceTests {
     }
 
     @Test
-    void methodThatIsNotThereIsARemoteErrorThatSaysWhatThereIs() {
+    void methodThatIsNotThereIsARemoteErrorThatReportsWhatThereIs() {
         Other other = calling.context.getBean(P2pClients.class).client(Other.class, "shop");
 
         assertThatExceptionOfType(RemoteErrorException.class)

@@ -198,7 +198,7 @@ class P2pLockProviderTests {
     }
 
     @Test
-    void nodeWithTooManyTakenLocksSaysSoUntilOneIsFree() {
+    void nodeWithTooManyTakenLocksReportsItUntilOneIsFree() {
         cluster.nodes.remove(b);
         cluster.nodes.remove(c);
         List<Lease> taken = IntStream.range(0, 1_000)

@@ -77,7 +77,7 @@ class VirtualTimeTests {
     }
 
     @Test
-    void listenerHearsAPeer() {
+    void listenerReceivesFromAPeer() {
         TestNode peer = cluster.add();
         cluster.awaitConnected();
 

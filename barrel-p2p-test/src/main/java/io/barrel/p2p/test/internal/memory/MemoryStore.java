@@ -58,14 +58,14 @@ public final class MemoryStore implements EntryStore {
     }
 
     @Override
-    public synchronized boolean write(Collection<NodeOutput.Keep> changes) {
+    public synchronized boolean write(Collection<NodeOutput.Persist> changes) {
         throwIfFaulty();
         if (lost) {
             lost = false;
             return false;
         }
-        for (NodeOutput.Keep change : changes) {
-            Map<ByteString, ReplicaEntry> part = parts.computeIfAbsent(change.part(), key -> new LinkedHashMap<>());
+        for (NodeOutput.Persist change : changes) {
+            Map<ByteString, ReplicaEntry> part = parts.computeIfAbsent(change.stateName(), key -> new LinkedHashMap<>());
             ReplicaEntry entry = change.entry();
             if (entry == null) {
                 part.remove(change.key());

@@ -78,7 +78,7 @@ public final class WebAnnouncer
         this.readiness = readiness;
         this.phase = phase;
         this.registration = new P2pRegistration(announcement.application());
-        readiness.onChange(this::follow);
+        readiness.onChange(this::syncWithReadiness);
     }
 
     /** The registration of this application. */
@@ -115,11 +115,11 @@ public final class WebAnnouncer
                                     + " barrel.p2p.cloud.service-name to letters, digits, dots and hyphens",
                             announcement.application());
         }
-        follow();
+        syncWithReadiness();
     }
 
     /** Announces the endpoint if the application accepts traffic, and withdraws it otherwise. */
-    private void follow() {
+    private void syncWithReadiness() {
         if (!readiness.isAccepting()) {
             withdraw();
         } else if (begin()) {
@@ -191,7 +191,7 @@ public final class WebAnnouncer
     }
 
     /** How long callers may still select the endpoint, which may have been withdrawn before the stop. */
-    private synchronized long restMillis() {
+    private synchronized long remainingDelayMillis() {
         return withdrawnAt == null
                 ? 0
                 : announcement.shutdownDelay().toMillis()
@@ -220,7 +220,7 @@ public final class WebAnnouncer
     private void stop(Runnable callback, boolean wait) {
         running = false;
         withdraw();
-        long delay = restMillis();
+        long delay = remainingDelayMillis();
         if (!wait || delay <= 0 || isAlone()) {
             callback.run();
         } else {

@@ -77,13 +77,13 @@ public final class WebInstances {
                 .filter(name -> !name.equals(application))
                 .flatMap(name -> announcedAs(name).stream())
                 .toList();
-        return unavoided(
+        return withoutAvoided(
                 others.isEmpty()
                         ? same
                         : Stream.concat(same.stream(), others.stream()).toList());
     }
 
-    private List<P2pServiceInstance> unavoided(List<P2pServiceInstance> instances) {
+    private List<P2pServiceInstance> withoutAvoided(List<P2pServiceInstance> instances) {
         List<P2pServiceInstance> unavoided = instances.stream()
                 .filter(instance -> !avoided.test(instance.getNode()))
                 .toList();

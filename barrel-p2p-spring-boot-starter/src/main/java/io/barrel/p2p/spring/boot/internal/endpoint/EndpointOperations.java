@@ -124,13 +124,13 @@ public final class EndpointOperations {
         if (section == null) {
             throw unknownSection(name);
         }
-        return answer(section, new OperationCall(name, Map.of()));
+        return respond(section, new OperationCall(name, Map.of()));
     }
 
     public OperationResponseBody entry(String section, String name) {
         EndpointOperation entries = operations.get(key(OperationType.READ, section + EndpointOperation.ANY_ENTRY));
         if (entries != null) {
-            return answer(entries, new OperationCall(name, Map.of()));
+            return respond(entries, new OperationCall(name, Map.of()));
         }
         if (operations.containsKey(key(OperationType.READ, section))) {
             throw P2pOperationException.notFound(
@@ -139,14 +139,14 @@ public final class EndpointOperations {
         throw unknownSection(section);
     }
 
-    private static OperationResponseBody answer(EndpointOperation read, OperationCall call) {
+    private static OperationResponseBody respond(EndpointOperation read, OperationCall call) {
         return Objects.requireNonNull(read.work().apply(call), "what is read");
     }
 
     private P2pOperationException unknownSection(String name) {
         return P2pOperationException.notFound(
                 "unknown_section",
-                "There is no section '" + P2pOperationException.shown(name) + "': the sections are "
+                "There is no section '" + P2pOperationException.sanitize(name) + "': the sections are "
                         + paths(OperationType.READ)
                                 .filter(path -> path.indexOf('/') < 0)
                                 .sorted()
@@ -159,7 +159,7 @@ public final class EndpointOperations {
         if (operation == null) {
             throw P2pOperationException.notFound(
                     "unknown_operation",
-                    "There is no operation '" + P2pOperationException.shown(section + "/" + name)
+                    "There is no operation '" + P2pOperationException.sanitize(section + "/" + name)
                             + "': the operations are " + list(OperationType.WRITE) + ".");
         }
         return operation.work().apply(new OperationCall(name, parameters));

@@ -22,7 +22,7 @@ public final class OperationAudit {
     }
 
     /** Runs a caller's work. Until it returns, {@link #record(String, Map)} publishes under the caller's name. */
-    public <T> T by(@Nullable Principal principal, Supplier<T> work) {
+    public <T> T runAs(@Nullable Principal principal, Supplier<T> work) {
         caller.set(principal == null ? ANONYMOUS : principal.getName());
         try {
             return work.get();

@@ -42,7 +42,7 @@ public final class OperationCall {
                     && !List.of(known).contains(name)) {
                 throw P2pOperationException.badRequest(
                         "malformed_input",
-                        "This operation has no parameter '" + P2pOperationException.shown(name) + "'.");
+                        "This operation has no parameter '" + P2pOperationException.sanitize(name) + "'.");
             }
         }
     }

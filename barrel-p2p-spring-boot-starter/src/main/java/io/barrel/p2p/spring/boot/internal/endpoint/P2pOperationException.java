@@ -107,7 +107,7 @@ public final class P2pOperationException extends RuntimeException {
     }
 
     /** Text that a caller sent, cut to a bounded length and put on one line. */
-    public static String shown(String text) {
+    public static String sanitize(String text) {
         return LogSafeText.of(text, SHOWN);
     }
 }

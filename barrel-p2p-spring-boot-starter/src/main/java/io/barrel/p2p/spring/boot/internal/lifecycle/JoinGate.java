@@ -25,20 +25,20 @@ public final class JoinGate implements DisposableBean {
 
     private final BarrelP2p node;
     private final Readiness readiness;
-    private final ConfigurableApplicationContext own;
+    private final ConfigurableApplicationContext ownerContext;
 
     private final AtomicBoolean watching = new AtomicBoolean();
     private final JoinableThreads watcher = JoinableThreads.daemons("barrel-p2p-readiness");
 
-    public JoinGate(BarrelP2p node, Readiness readiness, ConfigurableApplicationContext own) {
+    public JoinGate(BarrelP2p node, Readiness readiness, ConfigurableApplicationContext ownerContext) {
         this.node = node;
         this.readiness = readiness;
-        this.own = own;
+        this.ownerContext = ownerContext;
     }
 
     /** Waits, on the node's clock, until the outcome is known; holds the readiness if the node is refused. Child contexts pass. */
     void beforeReady(ConfigurableApplicationContext context) {
-        if (!context.equals(own)) {
+        if (!context.equals(ownerContext)) {
             return;
         }
         for (Duration waited = Duration.ZERO; ; waited = waited.plus(STEP)) {
@@ -68,8 +68,8 @@ public final class JoinGate implements DisposableBean {
         } catch (IllegalStateException e) {
             log.debug("The node has stopped while the application waited for its contacts", e);
         }
-        if (own.isClosed()) {
-            throw new AbandonedRunException(own);
+        if (ownerContext.isClosed()) {
+            throw new AbandonedRunException(ownerContext);
         }
     }
 
@@ -90,7 +90,7 @@ public final class JoinGate implements DisposableBean {
     private void watch() {
         Duration sinceRefusal = Duration.ZERO;
         Duration sinceError = ERROR_PERIOD;
-        while (!own.isClosed()) {
+        while (!ownerContext.isClosed()) {
             NodeInfo info = node.node().orElse(null);
             JoinOutcome outcome = info == null ? JoinOutcome.PENDING : outcome(info, sinceRefusal, true);
             if (outcome == JoinOutcome.CLEAR) {

@@ -19,7 +19,7 @@ enum JoinOutcome {
      * How long an outcome may be pending, and for how long after a refusal silence is inconclusive: as long as a
      * look-up of contacts may take, and more than a node needs between two searches.
      */
-    static final Duration LONGEST = Duration.ofSeconds(10);
+    static final Duration MAX_PENDING = Duration.ofSeconds(10);
 
     /**
      * Determines the current outcome.
@@ -34,7 +34,7 @@ enum JoinOutcome {
         if (node.attempts().refused() > 0) {
             return REFUSED;
         }
-        if (waited.compareTo(LONGEST) >= 0) {
+        if (waited.compareTo(MAX_PENDING) >= 0) {
             return CLEAR;
         }
         if (node.state() == NodeState.JOINED) {

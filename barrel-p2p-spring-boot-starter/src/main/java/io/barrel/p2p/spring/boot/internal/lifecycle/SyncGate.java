@@ -30,17 +30,17 @@ public final class SyncGate {
     private static final Duration ERROR_PERIOD = Duration.ofMinutes(1);
 
     private final BarrelP2p node;
-    private final ConfigurableApplicationContext own;
+    private final ConfigurableApplicationContext ownerContext;
     private volatile boolean needed;
 
-    public SyncGate(BarrelP2p node, ConfigurableApplicationContext own) {
+    public SyncGate(BarrelP2p node, ConfigurableApplicationContext ownerContext) {
         this.node = node;
-        this.own = own;
+        this.ownerContext = ownerContext;
     }
 
     /** Whether the application, or a child context that has started, uses maps, reminders or jobs. Any thread. */
     public boolean isNeeded() {
-        return needed || isNeededBy(own);
+        return needed || isNeededBy(ownerContext);
     }
 
     private boolean isNeededBy(ConfigurableApplicationContext context) {
@@ -75,17 +75,17 @@ public final class SyncGate {
 
     private void await(ConfigurableApplicationContext context, boolean untilSilence) {
         Duration nextError = Duration.ZERO;
-        boolean mayGiveUp = untilSilence;
+        boolean mayAbandon = untilSilence;
         for (Duration waited = STEP; !step(context); waited = waited.plus(STEP)) {
             SyncStatus status = node.synchronization().status();
-            mayGiveUp = mayGiveUp && !hasAnswer(status, waited);
+            mayAbandon = mayAbandon && !hasContactResponded(status, waited);
             Optional<String> obstacle = status.problem().or(this::refusal);
             if (obstacle.isPresent()) {
                 if (waited.compareTo(nextError) > 0) {
                     nextError = waited.plus(ERROR_PERIOD);
                     log.atError().log("The application does not become ready: {}", obstacle.get());
                 }
-            } else if (mayGiveUp && waited.compareTo(SILENCE) >= 0 && !isCatchingUp()) {
+            } else if (mayAbandon && waited.compareTo(SILENCE) >= 0 && !isCatchingUp()) {
                 log.atWarn()
                         .log(
                                 "No contact has answered for {} s: runners start without the cluster's maps, reminders and jobs."
@@ -107,7 +107,7 @@ public final class SyncGate {
      * Whether a contact has ever responded. A node catches up for 3 s after its first dial, and longer only if
      * something has arrived, such as the beginning of a handshake that a busy machine is slow to complete.
      */
-    private boolean hasAnswer(SyncStatus status, Duration waited) {
+    private boolean hasContactResponded(SyncStatus status, Duration waited) {
         return status.state() != SyncState.WAITING
                 || waited.compareTo(SILENCE.multipliedBy(2)) >= 0
                 || node.node().filter(info -> info.state() == NodeState.JOINED).isPresent();

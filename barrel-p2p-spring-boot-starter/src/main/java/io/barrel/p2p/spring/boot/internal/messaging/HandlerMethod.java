@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** A method that handles messages. */
 final class HandlerMethod implements MessageHandler {
 
-    private static final MessageResponder answers = new MessageResponder(LoggerFactory.getLogger(P2pHandler.class));
+    private static final MessageResponder responder = new MessageResponder(LoggerFactory.getLogger(P2pHandler.class));
 
     private final BeanMethod<Message> method;
     private final ReplyWriter reply;
@@ -31,7 +31,7 @@ final class HandlerMethod implements MessageHandler {
 
     @Override
     public CompletionStage<ByteBuffer> onMessage(Message message) {
-        return answers.answer(message, method, message, reply);
+        return responder.respond(message, method, message, reply);
     }
 
     @Override

@@ -35,23 +35,23 @@ final class ListenerMethod implements GossipListener {
 
     @Override
     public void onBroadcast(Broadcast broadcast) {
-        take(broadcast);
+        invoke(broadcast);
     }
 
     /** Calls the method. Returns its failure, which is already logged, or null. */
     @Nullable
-    Throwable take(Broadcast broadcast) {
+    Throwable invoke(Broadcast broadcast) {
         return call(method, broadcast, broadcast.topic(), broadcast.origin());
     }
 
     @Override
     public void onLagged(Lagged lagged) {
-        take(lagged);
+        invoke(lagged);
     }
 
-    /** As {@link #take(Broadcast)}, with the first failure of several methods. */
+    /** As {@link #invoke(Broadcast)}, with the first failure of several methods. */
     @Nullable
-    Throwable take(Lagged lagged) {
+    Throwable invoke(Lagged lagged) {
         List<Throwable> failures = laggedMethods.stream()
                 .map(listener -> call(listener, lagged, lagged.topic(), ""))
                 .filter(Objects::nonNull)

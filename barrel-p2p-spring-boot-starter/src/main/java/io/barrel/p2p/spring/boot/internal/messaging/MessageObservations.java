@@ -91,7 +91,7 @@ final class MessageObservations {
         sender.setCarrier(carrier);
         Observation observation = observed.apply(sender).start();
         try {
-            return followed(observation, send.apply(carrier));
+            return endOnCompletion(observation, send.apply(carrier));
         } catch (RuntimeException e) {
             end(observation, e);
             throw e;
@@ -115,7 +115,7 @@ final class MessageObservations {
 
     /** Callbacks on the result run in the scope of the observation. */
     @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
-    private <T> CompletionStage<T> followed(Observation observation, CompletionStage<T> sent) {
+    private <T> CompletionStage<T> endOnCompletion(Observation observation, CompletionStage<T> sent) {
         // Same class as the future of the send, which determines how waiting for it behaves.
         CompletableFuture<T> result = sent.toCompletableFuture().newIncompleteFuture();
         sent.whenComplete((value, failure) -> {

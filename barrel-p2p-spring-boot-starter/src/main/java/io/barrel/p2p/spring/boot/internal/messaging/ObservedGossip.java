@@ -58,7 +58,7 @@ public final class ObservedGossip implements Gossip {
         public void onBroadcast(Broadcast broadcast) {
             observations.listen(broadcast, () -> {
                 if (listener instanceof ListenerMethod method) {
-                    return method.take(broadcast);
+                    return method.invoke(broadcast);
                 }
                 listener.onBroadcast(broadcast);
                 return null;
@@ -69,7 +69,7 @@ public final class ObservedGossip implements Gossip {
         public void onLagged(Lagged lagged) {
             observations.listen(lagged, () -> {
                 if (listener instanceof ListenerMethod method) {
-                    return method.take(lagged);
+                    return method.invoke(lagged);
                 }
                 listener.onLagged(lagged);
                 return null;

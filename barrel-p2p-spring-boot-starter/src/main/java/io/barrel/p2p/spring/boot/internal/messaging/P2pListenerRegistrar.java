@@ -53,14 +53,14 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
     protected void found(Map<AnnotatedMethod, P2pListener> methods) {
         MethodArguments<Broadcast> arguments = new MethodArguments<>(
                 Broadcast.class, Broadcast::origin, Broadcast::payload, Broadcast::context, converter);
-        Map<String, List<BeanMethod<Lagged>>> told = new LinkedHashMap<>();
-        Map<AnnotatedMethod, String> unheard = new LinkedHashMap<>();
+        Map<String, List<BeanMethod<Lagged>>> laggedByTopic = new LinkedHashMap<>();
+        Map<AnnotatedMethod, String> unmatchedLagged = new LinkedHashMap<>();
         methods.forEach((method, annotation) -> {
             requireVoid(method);
             if (method.parameterTypes().equals(List.of(Lagged.class))) {
                 String topic = topic(method, annotation);
-                told.computeIfAbsent(topic, key -> new ArrayList<>()).add(method.bind(List.of(lagged -> lagged)));
-                unheard.put(method, topic);
+                laggedByTopic.computeIfAbsent(topic, key -> new ArrayList<>()).add(method.bind(List.of(lagged -> lagged)));
+                unmatchedLagged.put(method, topic);
             }
         });
         methods.forEach((method, annotation) -> {
@@ -69,11 +69,11 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
                 requireNoneOfLagged(method, types);
                 String topic = topic(method, annotation);
                 BeanMethod<Broadcast> bound = method.bind(arguments.of(method));
-                listeners.add(new Listener(topic, new ListenerMethod(bound, told.getOrDefault(topic, List.of()))));
-                unheard.values().removeIf(topic::equals);
+                listeners.add(new Listener(topic, new ListenerMethod(bound, laggedByTopic.getOrDefault(topic, List.of()))));
+                unmatchedLagged.values().removeIf(topic::equals);
             }
         });
-        unheard.forEach((method, topic) -> {
+        unmatchedLagged.forEach((method, topic) -> {
             throw method.invalid(
                     "takes Lagged for the topic '" + topic + "', but the bean has no listener to its broadcasts",
                     "Move it to the bean whose @P2pListener method takes the broadcasts of that topic.",

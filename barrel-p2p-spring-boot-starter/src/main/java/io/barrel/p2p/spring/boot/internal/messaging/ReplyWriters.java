@@ -49,7 +49,7 @@ final class ReplyWriters {
      */
     ReplyWriter of(AnnotatedMethod method) {
         ReturnType returned = ReturnType.of(method.returnType());
-        if (returned.isNeverThere()) {
+        if (returned.isNestedAsync()) {
             throw method.invalid(
                     "returns a " + returned.type().getTypeName() + ", which cannot be sent as a reply",
                     "Return the value itself, or a CompletionStage of it.",
@@ -60,7 +60,7 @@ final class ReplyWriters {
     }
 
     private ReplyWriter written(AnnotatedMethod method, Type type) {
-        PayloadWriter present = method.needs(writer);
+        PayloadWriter present = method.resolveDependency(writer);
         if (present == null) {
             throw method.invalid(
                     "returns a " + type.getTypeName() + ", but there is no PayloadWriter that can write it",

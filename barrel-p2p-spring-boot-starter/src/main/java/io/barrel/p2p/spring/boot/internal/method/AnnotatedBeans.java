@@ -49,8 +49,8 @@ final class AnnotatedBeans {
 
     /** Whether a method with {@code @Bean} returned null. */
     private boolean isNull(String bean) {
-        Object made = beans.getSingleton(bean);
-        return made != null && made.getClass().getName().equals("org.springframework.beans.factory.support.NullBean");
+        Object singleton = beans.getSingleton(bean);
+        return singleton != null && singleton.getClass().getName().equals("org.springframework.beans.factory.support.NullBean");
     }
 
     /** The names of the beans with the annotation. */

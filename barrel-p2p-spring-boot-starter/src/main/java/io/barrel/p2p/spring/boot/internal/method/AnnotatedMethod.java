@@ -73,13 +73,13 @@ public final class AnnotatedMethod {
 
     /** Whether its bean has a proxy with that advice; also works for a bean that is not created yet. */
     public boolean isAdvisedBy(Class<? extends Advice> advice) {
-        Object made = beans.getSingleton(bean);
-        if (made == null || made instanceof FactoryBean) {
+        Object singleton = beans.getSingleton(bean);
+        if (singleton == null || singleton instanceof FactoryBean) {
             return true;
         }
-        return made instanceof Advised proxy
+        return singleton instanceof Advised proxy
                 ? Stream.of(proxy.getAdvisors()).map(Advisor::getAdvice).anyMatch(advice::isInstance)
-                : AopUtils.isAopProxy(made);
+                : AopUtils.isAopProxy(singleton);
     }
 
     /** The types of its parameters, with type variables of the class resolved. */
@@ -90,7 +90,7 @@ public final class AnnotatedMethod {
     }
 
     /** Whether a parameter is declared as nullable. */
-    boolean takesNull(int parameter) {
+    boolean isNullable(int parameter) {
         Parameter declared = method.getParameters()[parameter];
         return Nullness.forParameter(declared) == Nullness.NULLABLE || HeaderParameter.isOptionalPayload(declared);
     }
@@ -98,7 +98,7 @@ public final class AnnotatedMethod {
     /** The header that a parameter receives; null if it is not a header parameter. */
     @Nullable
     HeaderParameter header(int parameter) {
-        return HeaderParameter.of(method.getParameters()[parameter], takesNull(parameter));
+        return HeaderParameter.of(method.getParameters()[parameter], isNullable(parameter));
     }
 
     /** Whether the method throws if a parameter is null, as Kotlin functions do. */
@@ -142,7 +142,7 @@ public final class AnnotatedMethod {
     }
 
     /** Returns a bean that the method needs; null if there is none. Throws {@link InvalidMethodException} if there are several. */
-    public <T> @Nullable T needs(Supplier<@Nullable T> other) {
+    public <T> @Nullable T resolveDependency(Supplier<@Nullable T> other) {
         return UniqueBean.neededBy(sentence(), other);
     }
 
@@ -154,7 +154,7 @@ public final class AnnotatedMethod {
      */
     public <M> BeanMethod<M> bind(List<MethodArgument<M>> arguments) {
         requireScope();
-        requireAnswer();
+        requireValidAsyncReturnType();
         requireCoroutines();
         warnOfFinal();
         Method invocable = invocable();
@@ -188,7 +188,7 @@ public final class AnnotatedMethod {
             throw invalid(
                     "is a suspend function, and the libraries to call it are missing", SuspendFunctions.REMEDY, null);
         }
-        if (ReturnType.isLater(returnType())) {
+        if (ReturnType.isAsyncType(returnType())) {
             throw invalid(
                     "is a suspend function that returns a " + returnType().getTypeName(),
                     "Return the value itself.",
@@ -207,8 +207,8 @@ public final class AnnotatedMethod {
         }
     }
 
-    private void requireAnswer() {
-        if (AsyncMethods.fails(beans, bean, target, method)) {
+    private void requireValidAsyncReturnType() {
+        if (AsyncMethods.hasInvalidReturnType(beans, bean, target, method)) {
             throw invalid(
                     "is @Async and returns a " + method.getReturnType().getTypeName()
                             + ", which Spring rejects at each call",

@@ -61,7 +61,7 @@ final class ArgumentValidation {
         this.validators = Validators.of(validator, type, method);
         this.merging = SingletonSupplier.of(() -> Optional.ofNullable(
                         beans instanceof AutowireCapableBeanFactory factory
-                                ? MergingValidator.like(validator, factory)
+                                ? MergingValidator.withSettingsOf(validator, factory)
                                 : null)
                 .map(other -> Validators.of(other, type, method)));
     }
@@ -104,7 +104,7 @@ final class ArgumentValidation {
     void check(Object bean, @Nullable Object[] arguments) throws PayloadException {
         String failures;
         try {
-            failures = failures(behind(bean), arguments);
+            failures = failures(unwrapProxy(bean), arguments);
         } catch (RuntimeException e) {
             if (isDeclarationError(e)) {
                 warn(e);
@@ -142,9 +142,9 @@ final class ArgumentValidation {
                 .collect(Collectors.joining(", "));
     }
 
-    private static Object behind(Object bean) {
+    private static Object unwrapProxy(Object bean) {
         Object target = AopProxyUtils.getSingletonTarget(bean);
-        return target == null ? bean : behind(target);
+        return target == null ? bean : unwrapProxy(target);
     }
 
     /** Whether the declared constraints contradict each other or do not fit their types, which does not depend on the payload. */

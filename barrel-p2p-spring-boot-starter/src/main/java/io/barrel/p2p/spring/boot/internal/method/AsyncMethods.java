@@ -16,7 +16,7 @@ final class AsyncMethods {
     private AsyncMethods() {}
 
     /** Whether a method is asynchronous and Spring throws at each call, because its return type is neither {@code void} nor a future. */
-    static boolean fails(ConfigurableBeanFactory beans, String bean, Class<?> target, Method method) {
+    static boolean hasInvalidReturnType(ConfigurableBeanFactory beans, String bean, Class<?> target, Method method) {
         Class<?> returned = method.getReturnType();
         boolean fits = returned == void.class || Future.class.isAssignableFrom(returned);
         return !fits && isAsync(beans, bean, target, method);
@@ -27,10 +27,10 @@ final class AsyncMethods {
         if (!TargetInvoker.overrides(target, method)) {
             return false;
         }
-        Object made = beans.getSingleton(bean);
-        if (made != null && !(made instanceof FactoryBean)) {
-            return made instanceof Advised proxy
-                    && TargetInvoker.overrides(made.getClass(), method)
+        Object singleton = beans.getSingleton(bean);
+        if (singleton != null && !(singleton instanceof FactoryBean)) {
+            return singleton instanceof Advised proxy
+                    && TargetInvoker.overrides(singleton.getClass(), method)
                     && ProxyAdvice.of(proxy, target, method).anyMatch(AsyncExecutionInterceptor.class::isInstance);
         }
         return beans.containsBean(TaskManagementConfigUtils.ASYNC_ANNOTATION_PROCESSOR_BEAN_NAME)

@@ -11,7 +11,7 @@ import org.springframework.beans.factory.config.Scope;
 final class BeanScope {
 
     /** Scopes of Spring that exist only in a web application. */
-    private static final Set<String> OF_THE_WEB = Set.of("request", "session", "websocket");
+    private static final Set<String> WEB_SCOPES = Set.of("request", "session", "websocket");
 
     private BeanScope() {}
 
@@ -28,12 +28,12 @@ final class BeanScope {
             return null;
         }
         Scope registered = beans.getRegisteredScope(scope);
-        boolean reached = registered == null ? !OF_THE_WEB.contains(scope) : isReached(registered);
+        boolean reached = registered == null ? !WEB_SCOPES.contains(scope) : isAvailable(registered);
         return reached ? null : scope;
     }
 
     /** Whether a scope is available on this thread. Scopes of Spring throw if it is not; for others this cannot be known in advance. */
-    private static boolean isReached(Scope scope) {
+    private static boolean isAvailable(Scope scope) {
         if (!scope.getClass().getName().startsWith("org.springframework.")) {
             return true;
         }

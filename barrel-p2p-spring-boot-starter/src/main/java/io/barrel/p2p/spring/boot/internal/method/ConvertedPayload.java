@@ -28,7 +28,7 @@ record ConvertedPayload(PayloadConverter converter, Type type, boolean nullable)
         try {
             value = converter.convert(payload, type);
         } catch (IOException | RuntimeException e) {
-            value = otherwise(unread, e);
+            value = convertFallback(unread, e);
         }
         if (value == null && !nullable) {
             throw new PayloadException("null is not a " + type.getTypeName(), null);
@@ -37,7 +37,7 @@ record ConvertedPayload(PayloadConverter converter, Type type, boolean nullable)
     }
 
     /** Reads what the converter cannot: null is sent as an empty payload, and text is not sent as JSON. */
-    private @Nullable Object otherwise(ByteBuffer payload, Exception failure) throws PayloadException {
+    private @Nullable Object convertFallback(ByteBuffer payload, Exception failure) throws PayloadException {
         ResolvableType declared = ResolvableType.forType(type);
         boolean optional = declared.toClass() == Optional.class;
         if (!payload.hasRemaining() && (optional || nullable)) {

@@ -31,29 +31,29 @@ final class ErasedTypes {
     /** The same mapper, but objects of a type with subtypes always include their subtype. */
     static JsonMapper withTypeInfo(JsonMapper mapper) {
         return mapper.rebuild()
-                .addModule(new SimpleModule("barrel-p2p-erased-types").setSerializerModifier(new Telling()))
+                .addModule(new SimpleModule("barrel-p2p-erased-types").setSerializerModifier(new TypeInfoModifier()))
                 .build();
     }
 
-    private static final class Telling extends ValueSerializerModifier {
+    private static final class TypeInfoModifier extends ValueSerializerModifier {
 
         private static final long serialVersionUID = 1L;
 
         @Override
         public ValueSerializer<?> modifySerializer(
                 SerializationConfig config, BeanDescription.Supplier description, ValueSerializer<?> serializer) {
-            return new Told(description.getType(), serializer);
+            return new TypeInfoSerializer(description.getType(), serializer);
         }
     }
 
     /** Checks whether a type has subtypes, and is then replaced by the serializer that writes it. */
-    private static final class Told extends ValueSerializer<Object> {
+    private static final class TypeInfoSerializer extends ValueSerializer<Object> {
 
         private final JavaType type;
         private final ValueSerializer<Object> serializer;
 
         @SuppressWarnings("unchecked") // the serializer is that of the type
-        Told(JavaType type, ValueSerializer<?> serializer) {
+        TypeInfoSerializer(JavaType type, ValueSerializer<?> serializer) {
             this.type = type;
             this.serializer = (ValueSerializer<Object>) serializer;
         }

@@ -17,11 +17,11 @@ import org.springframework.core.convert.support.DefaultConversionService;
  * payload. The annotations are looked up by name, because the starter does not depend on that library.
  *
  * @param name name of the header; null for all headers
- * @param other default for a missing header; null if there is none
+ * @param defaultValue default for a missing header; null if there is none
  * @param type type of the parameter
  * @param nullable whether it may be null
  */
-record HeaderParameter(@Nullable String name, @Nullable String other, Class<?> type, boolean nullable) {
+record HeaderParameter(@Nullable String name, @Nullable String defaultValue, Class<?> type, boolean nullable) {
 
     private static final String ANNOTATIONS = "org.springframework.messaging.handler.annotation.";
 
@@ -36,10 +36,10 @@ record HeaderParameter(@Nullable String name, @Nullable String other, Class<?> t
             return null;
         }
         String name = header.getString("name");
-        String other = header.hasNonDefaultValue("defaultValue") ? header.getString("defaultValue") : null;
+        String defaultValue = header.hasNonDefaultValue("defaultValue") ? header.getString("defaultValue") : null;
         return new HeaderParameter(
                 name.isEmpty() ? parameter.getName() : name,
-                other,
+                defaultValue,
                 parameter.getType(),
                 nullable || !header.getBoolean("required"));
     }
@@ -58,7 +58,7 @@ record HeaderParameter(@Nullable String name, @Nullable String other, Class<?> t
     /** The argument. Throws {@link PayloadException} if there is none. */
     @Nullable
     Object of(Map<String, String> context) throws PayloadException {
-        Object value = name == null ? context : context.getOrDefault(name, other);
+        Object value = name == null ? context : context.getOrDefault(name, defaultValue);
         if (type == Optional.class) {
             return Optional.ofNullable(value);
         }

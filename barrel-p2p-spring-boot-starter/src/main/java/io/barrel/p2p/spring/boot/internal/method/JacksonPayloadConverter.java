@@ -69,9 +69,9 @@ public final class JacksonPayloadConverter implements PayloadConverter, PayloadW
     }
 
     private ObjectWriter writer(Type type) {
-        JsonMapper telling = ErasedTypes.isErased(type) ? typeInfoMapper.obtain() : mapper;
+        JsonMapper typedMapper = ErasedTypes.isErased(type) ? typeInfoMapper.obtain() : mapper;
         JavaType declared = mapper.constructType(type);
-        ObjectWriter writer = (declared.isContainerType() ? telling.writerFor(declared) : telling.writer())
+        ObjectWriter writer = (declared.isContainerType() ? typedMapper.writerFor(declared) : typedMapper.writer())
                 .withFeatures(JsonWriteFeature.QUOTE_PROPERTY_NAMES, JsonWriteFeature.WRITE_NAN_AS_STRINGS);
         if (!JsonPayloadReader.expectsRootNames(mapper)) {
             writer = writer.without(SerializationFeature.WRAP_ROOT_VALUE);

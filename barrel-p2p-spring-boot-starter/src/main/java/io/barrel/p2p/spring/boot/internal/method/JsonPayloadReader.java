@@ -36,9 +36,9 @@ final class JsonPayloadReader {
      * @param lenient a mapper that leaves out unknown values, resolved when it is needed
      */
     JsonPayloadReader(JsonMapper mapper, Supplier<JsonMapper> lenient, JavaType type) {
-        this.reader = growing(mapper, type);
+        this.reader = tolerantReader(mapper, type);
         this.anyRootName = expectsRootNames(mapper) && (type.isPrimitive() || !type.isFinal());
-        this.lenient = type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> growing(lenient.get(), type));
+        this.lenient = type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> tolerantReader(lenient.get(), type));
     }
 
     /**
@@ -50,7 +50,7 @@ final class JsonPayloadReader {
                 && mapper.isEnabled(DeserializationFeature.UNWRAP_ROOT_VALUE);
     }
 
-    private static ObjectReader growing(JsonMapper mapper, JavaType type) {
+    private static ObjectReader tolerantReader(JsonMapper mapper, JavaType type) {
         ObjectReader reader = mapper.readerFor(type)
                 .without(
                         DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,

@@ -26,7 +26,7 @@ final class MergingValidator {
      *
      * @return null if the provider is not Hibernate Validator
      */
-    static @Nullable Object like(Object validator, AutowireCapableBeanFactory beans) {
+    static @Nullable Object withSettingsOf(Object validator, AutowireCapableBeanFactory beans) {
         ClassLoader classes = MergingValidator.class.getClassLoader();
         if (!ClassUtils.isPresent(CONTEXT, classes)) {
             return null;

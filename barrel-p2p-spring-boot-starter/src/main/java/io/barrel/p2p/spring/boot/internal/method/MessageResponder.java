@@ -33,7 +33,7 @@ public final class MessageResponder {
      * @param reply writes the method's result as the reply
      * @return completes with the reply, or fails; never null. This method does not throw
      */
-    public <M> CompletionStage<ByteBuffer> answer(Message message, BeanMethod<M> method, M called, ReplyWriter reply) {
+    public <M> CompletionStage<ByteBuffer> respond(Message message, BeanMethod<M> method, M called, ReplyWriter reply) {
         Object returned;
         try {
             returned = method.call(called);
@@ -78,9 +78,9 @@ public final class MessageResponder {
     /**
      * Replies to a message that cannot be read.
      *
-     * @param taker name of the method or bean that cannot accept it
+     * @param handlerName name of the method or bean that cannot accept it
      */
-    public CompletionStage<ByteBuffer> refuse(Message message, String taker, PayloadException failure) {
+    public CompletionStage<ByteBuffer> refuse(Message message, String handlerName, PayloadException failure) {
         logger.atWarn()
                 .addKeyValue("address", message.address())
                 .addKeyValue("peer", message.from())
@@ -88,7 +88,7 @@ public final class MessageResponder {
                         "Refused a message to {} from {} that {} cannot accept: {}",
                         message.address(),
                         message.from(),
-                        taker,
+                        handlerName,
                         failure.getMessage());
         logger.debug("Why it cannot be accepted", failure);
         return CompletableFuture.failedStage(failure);

@@ -86,7 +86,7 @@ public final class MethodArguments<M> {
     }
 
     private MethodArgument<M> converted(AnnotatedMethod method, int index, Type type) {
-        PayloadConverter present = method.needs(converter);
+        PayloadConverter present = method.resolveDependency(converter);
         if (present == null) {
             throw method.invalid(
                     "takes a " + type.getTypeName() + ", but there is no PayloadConverter that can read it",
@@ -95,13 +95,13 @@ public final class MethodArguments<M> {
                     null);
         }
         if (present instanceof JacksonPayloadConverter
-                && (ReturnType.isLater(type) || HeaderParameter.isMessage(type))) {
+                && (ReturnType.isAsyncType(type) || HeaderParameter.isMessage(type))) {
             throw method.invalid(
                     "takes a " + type.getTypeName() + ", which a payload cannot be converted to",
                     "Take the value itself, or the " + whole + ".",
                     null);
         }
-        ConvertedPayload converted = new ConvertedPayload(present, type, method.takesNull(index));
+        ConvertedPayload converted = new ConvertedPayload(present, type, method.isNullable(index));
         return message -> converted.of(payload.apply(message));
     }
 }

@@ -10,15 +10,15 @@ import org.springframework.core.ResolvableType;
  * The return type of a method.
  *
  * @param type type of the value, or of the result of the stage
- * @param later whether the method returns a {@link CompletionStage} of the type
+ * @param async whether the method returns a {@link CompletionStage} of the type
  */
-public record ReturnType(Type type, boolean later) {
+public record ReturnType(Type type, boolean async) {
 
     /** Reads a declared return type. */
     public static ReturnType of(Type declared) {
         ResolvableType returned = ResolvableType.forType(declared);
-        boolean later = CompletionStage.class.isAssignableFrom(returned.toClass());
-        return new ReturnType(type(later ? returned.as(CompletionStage.class).getGeneric() : returned), later);
+        boolean async = CompletionStage.class.isAssignableFrom(returned.toClass());
+        return new ReturnType(type(async ? returned.as(CompletionStage.class).getGeneric() : returned), async);
     }
 
     /** The complete type: in a {@code CompletableFuture<T>} the variable may stand for a list with an element type. */
@@ -31,12 +31,12 @@ public record ReturnType(Type type, boolean later) {
     }
 
     /** Whether the value is itself a future or the like, which cannot be sent. */
-    public boolean isNeverThere() {
-        return isLater(type);
+    public boolean isNestedAsync() {
+        return isAsyncType(type);
     }
 
     /** Whether a type is a future or the like, whose value is only available later. */
-    public static boolean isLater(Type type) {
+    public static boolean isAsyncType(Type type) {
         Class<?> raw = ResolvableType.forType(type).toClass();
         return CompletionStage.class.isAssignableFrom(raw)
                 || Future.class.isAssignableFrom(raw)

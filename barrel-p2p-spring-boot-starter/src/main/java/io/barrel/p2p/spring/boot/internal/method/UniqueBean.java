@@ -18,18 +18,18 @@ public final class UniqueBean {
     /**
      * Returns the bean.
      *
-     * @param who the dependent, as the beginning of a sentence
+     * @param dependent the dependent, as the beginning of a sentence
      * @param bean gets it from Spring
      * @return null if there is none
      * @throws InvalidMethodException if there are several beans of its type, or of one that it depends on, and none is primary
      */
-    public static <T> @Nullable T neededBy(String who, Supplier<@Nullable T> bean) {
+    public static <T> @Nullable T neededBy(String dependent, Supplier<@Nullable T> bean) {
         try {
             return bean.get();
         } catch (BeansException e) {
             if (NestedExceptionUtils.getMostSpecificCause(e) instanceof NoUniqueBeanDefinitionException several) {
                 throw new InvalidMethodException(
-                        who + " needs a " + type(several) + ", and there are " + several.getNumberOfBeansFound() + ": "
+                        dependent + " needs a " + type(several) + ", and there are " + several.getNumberOfBeansFound() + ": "
                                 + names(several),
                         "Put @Primary on one of them.",
                         e);

@@ -48,8 +48,8 @@ record OptionProperty(
             if (!(source instanceof EnumerablePropertySource<?> enumerable)) {
                 continue;
             }
-            String own = source instanceof PropertySourceInfo info ? info.getPrefix() : null;
-            String dotted = own == null ? prefix : own + "." + prefix;
+            String sourcePrefix = source instanceof PropertySourceInfo info ? info.getPrefix() : null;
+            String dotted = sourcePrefix == null ? prefix : sourcePrefix + "." + prefix;
             String underscored = dotted.replace('.', '_') + "_";
             for (String key : enumerable.getPropertyNames()) {
                 boolean variable = source instanceof SystemEnvironmentPropertySource && startsWith(key, underscored);

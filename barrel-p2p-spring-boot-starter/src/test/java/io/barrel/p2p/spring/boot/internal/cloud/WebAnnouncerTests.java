@@ -123,7 +123,7 @@ class WebAnnouncerTests {
     }
 
     @Test
-    void pathsAndTheManagementPortAreTold() {
+    void pathsAndTheManagementPortAreReported() {
         WebAnnouncer announcer = announcer(PATHS, Map.of(), Duration.ZERO);
         announcer.onApplicationEvent(new Initialized(8080, context));
         announcer.start();
@@ -270,7 +270,7 @@ class WebAnnouncerTests {
     }
 
     @Test
-    void registrationTellsWhatIsAnnounced() {
+    void registrationReportsWhatIsAnnounced() {
         WebAnnouncer announcer = announcer(NO_PATHS, Map.of(), Duration.ZERO);
         P2pRegistration registration = announcer.registration();
         assertThat(registration.getServiceId()).isEqualTo("orders");

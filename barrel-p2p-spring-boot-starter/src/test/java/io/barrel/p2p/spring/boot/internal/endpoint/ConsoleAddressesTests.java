@@ -58,7 +58,7 @@ class ConsoleAddressesTests {
     }
 
     @Test
-    void memberThatIsGoneOrSaysNothingHasNone() {
+    void memberThatIsGoneOrAdvertisesNothingHasNone() {
         assertThat(of(MemberStatus.DEAD, "10.0.0.2", "http://:8080/p2p", null)).isNull();
         assertThat(of(MemberStatus.LEFT, "10.0.0.2", "http://:8080/p2p", null)).isNull();
         assertThat(of(MemberStatus.ALIVE, "10.0.0.2", null, null)).isNull();
@@ -67,7 +67,7 @@ class ConsoleAddressesTests {
     }
 
     @Test
-    void webEndpointThatIsAnnouncedToSpringCloudTellsIt() {
+    void webEndpointThatIsAnnouncedToSpringCloudReportsIt() {
         Map<String, String> web = Map.of(
                 "host",
                 "orders-2",

@@ -118,7 +118,7 @@ class SyncGateTests {
     }
 
     @Test
-    void fullNodeSaysWhyEachMinuteAndWaitsUntilTheApplicationIsStopped(CapturedOutput output) {
+    void fullNodeReportsWhyEachMinuteAndWaitsUntilTheApplicationIsStopped(CapturedOutput output) {
         mock.sync.state = SyncState.FULL;
         at(90, () -> contexts.get(0).close());
 

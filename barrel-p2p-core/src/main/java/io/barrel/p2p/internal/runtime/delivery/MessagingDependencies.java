@@ -15,7 +15,7 @@ import java.util.concurrent.ExecutorService;
  * @param nestedExecutor runs the handlers of nested requests while the regular handler threads are blocked
  * @param completions completes futures, and runs the stages that depend on them
  */
-public record MessagingParts(
+public record MessagingDependencies(
         MessagingConfig config,
         NodeMemory memory,
         HandlerRegistry handlers,

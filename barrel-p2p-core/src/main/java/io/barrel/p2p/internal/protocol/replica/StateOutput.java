@@ -6,43 +6,43 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.wire.NodeId;
 
 /** An action that a {@link ReplicatedState} asks for. */
-public sealed interface PartOutput extends ProtocolOutput
+public sealed interface StateOutput extends ProtocolOutput
         permits ReplicaOutput.Broadcast,
                 ReplicaOutput.Keep,
                 SyncOutput,
-                PartOutput.Answered,
-                PartOutput.Emit,
-                PartOutput.Notify,
-                PartOutput.Order,
-                PartOutput.Wake,
-                PartOutput.KnownLater,
-                PartOutput.Refused {
+                StateOutput.CommandCompleted,
+                StateOutput.Emit,
+                StateOutput.Notify,
+                StateOutput.SubmitCommand,
+                StateOutput.ScheduleWakeUp,
+                StateOutput.LaterIncarnationSeen,
+                StateOutput.Refused {
 
     /** The result of a command. */
-    record Answered(StateCommand command, CommandResult answer) implements PartOutput {}
+    record CommandCompleted(StateCommand command, CommandResult result) implements StateOutput {}
 
     /** Publish an event to the application. The state it describes has changed already. */
-    record Emit(NodeEvent event) implements PartOutput {}
+    record Emit(NodeEvent event) implements StateOutput {}
 
     /** Notify the other replicated states of this node, and the clients. They get the notice after this call. */
-    record Notify(StateNotice notice) implements PartOutput {}
+    record Notify(StateNotice notice) implements StateOutput {}
 
     /** Give a command to another replicated state of this node. Its result is ignored. */
-    record Order(StateCommand command) implements PartOutput {}
+    record SubmitCommand(StateCommand command) implements StateOutput {}
 
     /** Give this state {@link StateInput.WakeUp} after a delay. There is one such timer: this replaces it. */
-    record Wake(long delayMillis) implements PartOutput {}
+    record ScheduleWakeUp(long delayMillis) implements StateOutput {}
 
     /**
      * Another node knows a later incarnation of this node than this node itself has. This node must continue with an
      * even later one.
      */
-    record KnownLater(long incarnation) implements PartOutput {}
+    record LaterIncarnationSeen(long incarnation) implements StateOutput {}
 
     /**
      * Something that another node sent was refused.
      *
      * @param what what was refused, for the log
      */
-    record Refused(NodeId from, String what, Refusal refusal) implements PartOutput {}
+    record Refused(NodeId from, String what, Refusal refusal) implements StateOutput {}
 }
