@@ -49,7 +49,8 @@ class BroadcastTests extends LocalNodesTest {
     @Test
     void largestBroadcastsReachEveryNodeOnceAndWhole() {
         List<LocalNode> all = three();
-        List<List<byte[]>> received = all.stream().map(BroadcastTests::subscribe).toList();
+        List<List<byte[]>> received =
+                all.stream().map(BroadcastTests::subscribe).toList();
         byte[] largest = new byte[1 << 20];
         new Random(1).nextBytes(largest);
 

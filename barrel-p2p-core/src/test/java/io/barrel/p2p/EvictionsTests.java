@@ -99,7 +99,8 @@ class EvictionsTests extends LocalNodesTest {
                 .withMessageContaining("has not started yet");
         later.start();
 
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(cache.notified).containsExactly("all"));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(cache.notified).containsExactly("all"));
     }
 
     @Test

@@ -64,7 +64,8 @@ class ExportTests extends BackupsTest {
         BarrelP2p second = ready(start("second", to(first)));
         assertThat(importLines(ready(first), lines, KEEP_VERSIONS).imported()).isEqualTo(5);
         assertThat(first.p2p.store().entries()).isEqualTo(5);
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(export(second)).isEqualTo(lines));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(export(second)).isEqualTo(lines));
         assertThat(map(second).snapshot()).isEqualTo(Map.of("text", "Gr\u00fc\u00dfe\n\"a\"", "brief", ""));
         assertThat(reminder(second, "again").next())
                 .isEqualTo(reminder(from, "again").next());

@@ -108,7 +108,8 @@ class LeaderElectionTests extends LocalNodesTest {
                         .last()
                         .satisfies(last -> assertThat(last).isPresent()));
         candidacy.resign(Duration.ofHours(1));
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(notified).last().isEqualTo(Optional.empty()));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(notified).last().isEqualTo(Optional.empty()));
         assertThat(node.p2p.leaders().isLeader(ROLLUP)).isFalse();
     }
 

@@ -108,7 +108,8 @@ class MessagingTests extends MessagesTest {
         Map<String, List<Integer>> received = new ConcurrentHashMap<>();
         handling().handle("add", MessageHandler.replying(message -> {
             String[] words = text(message.payload()).split(" ", 2);
-            received.computeIfAbsent(words[0], key -> new CopyOnWriteArrayList<>()).add(Integer.valueOf(words[1]));
+            received.computeIfAbsent(words[0], key -> new CopyOnWriteArrayList<>())
+                    .add(Integer.valueOf(words[1]));
             return bytes("" + (Integer.parseInt(words[1]) + 1));
         }));
         AtomicInteger right = new AtomicInteger();

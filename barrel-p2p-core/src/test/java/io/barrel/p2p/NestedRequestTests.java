@@ -56,7 +56,8 @@ class NestedRequestTests extends LocalNodesTest {
     /** The same without waiting. */
     private CompletionStage<ByteBuffer> later(int self, String address, Message message) {
         String way = text(message.payload());
-        CompletionStage<String> rest = way.isEmpty() ? CompletableFuture.completedFuture("") : sendNested(self, address, way);
+        CompletionStage<String> rest =
+                way.isEmpty() ? CompletableFuture.completedFuture("") : sendNested(self, address, way);
         return rest.thenApply(answer -> bytes(self + answer));
     }
 
@@ -82,7 +83,9 @@ class NestedRequestTests extends LocalNodesTest {
 
         for (String way : List.of("101", "1010101010", "000", "0110011", "120120120", "1212", "201021")) {
             assertThat(sendNested(0, "way", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
-            assertThat(sendNested(0, "later", way)).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(way);
+            assertThat(sendNested(0, "later", way))
+                    .succeedsWithin(AWAIT_TIMEOUT)
+                    .isEqualTo(way);
         }
     }
 

@@ -48,7 +48,8 @@ class OutOfMemoryTests extends LocalNodesTest {
                             .isPresent());
             await().atMost(AWAIT_TIMEOUT)
                     .until(() -> other.p2p.roster().members().stream()
-                            .anyMatch(member -> member.status() == MemberStatus.ALIVE && member.incarnation() > incarnation));
+                            .anyMatch(member ->
+                                    member.status() == MemberStatus.ALIVE && member.incarnation() > incarnation));
             awaitService(other);
         }
     }

@@ -2,6 +2,12 @@ package io.barrel.p2p;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Constructor;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -9,12 +15,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.commons.SimpleRemapper;
-import java.lang.reflect.Constructor;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
-import java.time.Clock;
-import java.util.List;
 
 /** Runs nodes of e3651f1 in this JVM. They share its libraries and its log, and no class of today's core. */
 final class ReleasedCore extends URLClassLoader {
@@ -23,16 +23,20 @@ final class ReleasedCore extends URLClassLoader {
     private static final String INTERNAL = RELEASED + "internal/";
 
     /** The internals that {@link TimeLapseRuntime} uses, and their names in the release. */
-    private static final Remapper RELEASED_NAMES = new SimpleRemapper(Opcodes.ASM9, Map.of(
-        INTERNAL + "runtime/QuicRuntime", RELEASED + "QuicRuntime",
-        INTERNAL + "runtime/engine/NodeRuntime", RELEASED + "engine/NodeRuntime",
-        INTERNAL + "runtime/engine/BoundTransport", RELEASED + "engine/BoundTransport",
-        INTERNAL + "runtime/engine/BoundTransport$Opener", RELEASED + "engine/BoundTransport$Door",
-        INTERNAL + "runtime/engine/BoundTransport.opener()L" + INTERNAL + "runtime/engine/BoundTransport$Opener;", "door",
-        INTERNAL + "io/link/Loop", RELEASED + "transport/Loop",
-        INTERNAL + "io/link/Loop$Cancellable", RELEASED + "transport/Loop$Cancellable",
-        INTERNAL + "io/link/Transport", RELEASED + "transport/Transport",
-        INTERNAL + "io/link/TransportConfig", RELEASED + "transport/TransportConfig"));
+    private static final Remapper RELEASED_NAMES = new SimpleRemapper(
+            Opcodes.ASM9,
+            Map.of(
+                    INTERNAL + "runtime/QuicRuntime", RELEASED + "QuicRuntime",
+                    INTERNAL + "runtime/engine/NodeRuntime", RELEASED + "engine/NodeRuntime",
+                    INTERNAL + "runtime/engine/BoundTransport", RELEASED + "engine/BoundTransport",
+                    INTERNAL + "runtime/engine/BoundTransport$Opener", RELEASED + "engine/BoundTransport$Door",
+                    INTERNAL + "runtime/engine/BoundTransport.opener()L" + INTERNAL
+                                    + "runtime/engine/BoundTransport$Opener;",
+                            "door",
+                    INTERNAL + "io/link/Loop", RELEASED + "transport/Loop",
+                    INTERNAL + "io/link/Loop$Cancellable", RELEASED + "transport/Loop$Cancellable",
+                    INTERNAL + "io/link/Transport", RELEASED + "transport/Transport",
+                    INTERNAL + "io/link/TransportConfig", RELEASED + "transport/TransportConfig"));
 
     /** Unpacks the core into a directory. */
     ReleasedCore(Path directory) throws IOException {

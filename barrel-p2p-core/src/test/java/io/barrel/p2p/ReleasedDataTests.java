@@ -225,7 +225,8 @@ class ReleasedDataTests {
             clock.skip(Duration.ofMinutes(5));
             node.start();
 
-            await().atMost(AWAIT_TIMEOUT).until(() -> snapshot(node, "prices"), Map.of("tea", "120", "empty", "")::equals);
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> snapshot(node, "prices"), Map.of("tea", "120", "empty", "")::equals);
         }
 
         @Test

@@ -272,7 +272,9 @@ class ReleasedNodeTests extends LocalNodesTest {
         node.p2p.messaging().handle("echo", echo);
         node.p2p
                 .messaging()
-                .handle("through", message -> node.p2p.messaging().request(OLD, "echo", message.payload(), AWAIT_TIMEOUT));
+                .handle(
+                        "through",
+                        message -> node.p2p.messaging().request(OLD, "echo", message.payload(), AWAIT_TIMEOUT));
         node.p2p.messaging().handle("told", message -> {
             throw new ErrorPayloadException(new IllegalStateException("sold out"), message.payload());
         });
@@ -300,11 +302,13 @@ class ReleasedNodeTests extends LocalNodesTest {
         });
         String update = "news " + ++messages;
         old.request("publish:" + update);
-        await().atMost(AWAIT_TIMEOUT).until(() -> nodes.stream().allMatch(node -> received.contains(node.name + update)));
+        await().atMost(AWAIT_TIMEOUT)
+                .until(() -> nodes.stream().allMatch(node -> received.contains(node.name + update)));
         for (LocalNode node : nodes) {
             String text = "text " + ++messages;
             node.p2p.gossip().publish("news", bytes(text), Map.of("traceparent", "00-1-2-01"));
-            await().atMost(AWAIT_TIMEOUT).until(() -> old.request("heard:" + text).equals("true"));
+            await().atMost(AWAIT_TIMEOUT)
+                    .until(() -> old.request("heard:" + text).equals("true"));
             String large = text + LARGE;
             assertThat(old.request("request:" + node.name + ":" + large).equals(large))
                     .isTrue();

@@ -90,7 +90,8 @@ class ShardingTests extends LocalNodesTest {
     @Test
     void partitionThatAResourceRefusesIsHeldAgainWithAGreaterFence() {
         ShardGroup group = start("n0").p2p.shards().join("orders", options, new Worker());
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(group.held()).hasSize(PARTITIONS));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(group.held()).hasSize(PARTITIONS));
         Fence first = group.held(3).orElseThrow();
         Fence recorded = new Fence(first.term() + (5_000L << 16), NodeId.of("gone@test"));
         group.refused(3, recorded);

@@ -138,7 +138,8 @@ class SlowListenerTests extends LocalNodesTest {
             assertThat(log.warnings()).anyMatch(line -> line.contains("32 partitions of the group orders"));
         }
 
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
         assertThat(blocked).hasValue(8);
     }
 
@@ -157,7 +158,8 @@ class SlowListenerTests extends LocalNodesTest {
         }
 
         unblock();
-        await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
+        await().atMost(AWAIT_TIMEOUT)
+                .untilAsserted(() -> assertThat(lost).containsExactlyInAnyOrderElementsOf(acquired));
     }
 
     @Test

@@ -109,8 +109,8 @@ class UnorderedHandlersTests extends LocalNodesTest {
                 "end", MessageHandler.unordered(message -> CompletableFuture.completedFuture(message.payload())));
         handling.handle(
                 "meet",
-                MessageHandler.unordered(message ->
-                        CompletableFuture.completedFuture(handling.request(other, "end", message.payload(), AWAIT_TIMEOUT)
+                MessageHandler.unordered(message -> CompletableFuture.completedFuture(
+                        handling.request(other, "end", message.payload(), AWAIT_TIMEOUT)
                                 .toCompletableFuture()
                                 .get())));
 

@@ -55,8 +55,8 @@ class EventInvariants implements SimProtocols.Listener {
     /** The node's current view of a member: its events must have reported it, except how a departed member left. */
     void expectReported(int node, Member member) {
         MemberStatus reported = members.getOrDefault(node, Map.of()).get(member.node());
-        boolean same =
-                reported == member.status() || (!isPresent(reported) && !member.status().isPresent());
+        boolean same = reported == member.status()
+                || (!isPresent(reported) && !member.status().isPresent());
         if (!member.node().equals(name(node)) && !same) {
             violation(node, "told of " + member.node() + " as " + reported + " and shows it as " + member.status());
         }

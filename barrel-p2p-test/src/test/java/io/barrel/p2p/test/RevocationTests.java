@@ -123,7 +123,8 @@ class RevocationTests {
             assertThat(revocation.keys()).containsExactly(key.fingerprint());
             assertThat(revocation.effect()).isEqualTo(Effect.IN_FORCE);
             assertBarred(cluster);
-            P2pEvent expectedEvent = new NodeRevoked(thief(cluster), cluster.node(ADMIN).name(), "laptop stolen");
+            P2pEvent expectedEvent =
+                    new NodeRevoked(thief(cluster), cluster.node(ADMIN).name(), "laptop stolen");
             assertThat(others(cluster)).allSatisfy(node -> {
                 assertThat(node.events()).containsOnlyOnce(expectedEvent);
                 assertThat(node.p2p().revocations().all()).containsExactly(revocation);

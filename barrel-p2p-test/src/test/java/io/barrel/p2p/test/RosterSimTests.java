@@ -113,7 +113,10 @@ class RosterSimTests {
 
         cluster.crash(node(9)).settle(Duration.ofSeconds(30));
 
-        assertThat(recorder.downs).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n9@sim"));
+        assertThat(recorder.downs)
+                .hasSize(NODES - 1)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.endsWith("of n9@sim"));
         assertThat(recorder.suspicions).hasSize(NODES - 1).doesNotHaveDuplicates();
         for (int index : cluster.up()) {
             assertThat(statuses(cluster, index)).containsEntry(NodeId.of("n9@sim"), MemberStatus.DEAD);
@@ -178,8 +181,14 @@ class RosterSimTests {
 
         cluster.pause(node(6)).settle(Duration.ofSeconds(30)).resume(node(6)).settle(Duration.ofMinutes(2));
 
-        assertThat(recorder.downs).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n6@sim"));
-        assertThat(recorder.ups).hasSize(NODES - 1).doesNotHaveDuplicates().allMatch(line -> line.endsWith("of n6@sim"));
+        assertThat(recorder.downs)
+                .hasSize(NODES - 1)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.endsWith("of n6@sim"));
+        assertThat(recorder.ups)
+                .hasSize(NODES - 1)
+                .doesNotHaveDuplicates()
+                .allMatch(line -> line.endsWith("of n6@sim"));
         assertSameReplicas(cluster);
     }
 

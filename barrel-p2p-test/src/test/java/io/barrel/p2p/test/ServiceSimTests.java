@@ -258,7 +258,9 @@ class ServiceSimTests {
         deliver(4, liar, entry);
         ReplicaEntry junk = new ReplicaEntry(ByteString.copyFromUtf8("junk"), entry.version(), ByteString.EMPTY);
         deliver(4, liar, junk);
-        assertThat(recorder.refused).extracting(NodeOutput.Refused::refusal).contains(Refusal.FORGED, Refusal.MALFORMED);
+        assertThat(recorder.refused)
+                .extracting(NodeOutput.Refused::refusal)
+                .contains(Refusal.FORGED, Refusal.MALFORMED);
         seconds(1);
         offeredEverywhereBy();
     }

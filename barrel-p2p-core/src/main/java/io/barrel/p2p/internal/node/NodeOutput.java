@@ -45,7 +45,8 @@ public sealed interface NodeOutput extends ProtocolOutput {
      * @param isNew whether the disk has no entry with that key
      * @param deferrable whether it is only cleanup, so that later changes may be written first, and it may be lost
      */
-    record Persist(String stateName, ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
+    record Persist(
+            String stateName, ByteString key, @Nullable ReplicaEntry entry, boolean isNew, boolean deferrable)
             implements NodeOutput {
 
         /** A change that is written in its order. */

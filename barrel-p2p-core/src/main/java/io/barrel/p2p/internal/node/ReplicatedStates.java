@@ -9,7 +9,6 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
@@ -19,6 +18,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
@@ -337,7 +337,8 @@ final class ReplicatedStates {
                 publish.accept(name, ReplicaCodec.encodeEntries(broadcast.entries()));
             }
         } else if (output instanceof ReplicaOutput.Keep keep) {
-            context.effects.emit(new NodeOutput.Persist(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
+            context.effects.emit(
+                    new NodeOutput.Persist(name, keep.key(), keep.entry(), keep.isNew(), keep.deferrable()));
         } else if (output instanceof SyncOutput.TryContacts) {
             context.effects.emit(output);
         } else if (output instanceof SyncOutput.HandedOver result) {

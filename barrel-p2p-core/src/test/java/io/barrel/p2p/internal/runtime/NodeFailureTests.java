@@ -133,7 +133,8 @@ class NodeFailureTests extends LocalNodesTest {
         clock.failOnceBelow("InboundHandler");
 
         await().atMost(AWAIT_TIMEOUT).until(clock::hasFailed);
-        assertThat(other.p2p.neighbours(NodeId.of("failing@test"), AWAIT_TIMEOUT)).succeedsWithin(AWAIT_TIMEOUT);
+        assertThat(other.p2p.neighbours(NodeId.of("failing@test"), AWAIT_TIMEOUT))
+                .succeedsWithin(AWAIT_TIMEOUT);
         assertUndisturbed(before);
     }
 
@@ -206,7 +207,8 @@ class NodeFailureTests extends LocalNodesTest {
     private LocalNode startOther() {
         String contact = node.node().orElseThrow().self().address().toString();
         LocalNode other = start("other", builder -> builder.contactNodes(List.of(contact)));
-        await().atMost(AWAIT_TIMEOUT).until(() -> node.roster().member(other.name).isPresent());
+        await().atMost(AWAIT_TIMEOUT)
+                .until(() -> node.roster().member(other.name).isPresent());
         return other;
     }
 

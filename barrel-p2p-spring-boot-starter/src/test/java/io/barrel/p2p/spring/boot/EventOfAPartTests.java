@@ -9,8 +9,8 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mockConstruction;
 
 import io.barrel.p2p.internal.protocol.Effects;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.state.revocation.RevocationReplica;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;

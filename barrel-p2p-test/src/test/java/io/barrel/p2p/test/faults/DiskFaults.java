@@ -72,8 +72,9 @@ class DiskFaults {
             long end = System.currentTimeMillis();
             fault.end(disk);
             ProcessCluster.pass(LASTING);
-            String row = "| " + fault + " | " + summarize(nodes.get(0), begin, end) + " | " + summarize(nodes.get(1), begin, end)
-                    + " | " + (fault.passes() ? summarize(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
+            String row = "| " + fault + " | " + summarize(nodes.get(0), begin, end) + " | "
+                    + summarize(nodes.get(1), begin, end) + " | "
+                    + (fault.passes() ? summarize(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
 
             killAndStart(cluster, fault.passes());
             StoredKeys stored = new StoredKeys();

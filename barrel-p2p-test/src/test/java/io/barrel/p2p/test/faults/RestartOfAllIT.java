@@ -65,7 +65,8 @@ class RestartOfAllIT {
             for (int kill = 0; kill < KILLS; kill++) {
                 String incarnation = "life" + kill;
                 cluster.running()
-                        .forEach(node -> node.request("write " + node.name().name() + incarnation + " " + WRITERS, "writing"));
+                        .forEach(node ->
+                                node.request("write " + node.name().name() + incarnation + " " + WRITERS, "writing"));
                 int before = stored.count();
                 await().atMost(TIMEOUT).until(() -> {
                     stored.add(cluster.running());

@@ -134,13 +134,17 @@ class ServicesIT {
         cluster.kill(List.of(VICTIM));
 
         List<NodeProcess> survivors = nodes();
-        await().atMost(AWAIT_TIMEOUT).pollDelay(Duration.ZERO).pollInterval(POLL).until(() -> {
-            List<Offered> seen = survivors.stream()
-                    .map(node -> node.services().offeredBy(victim, "doomed"))
-                    .toList();
-            assertThat(seen).allMatch(offered -> offered.status().equals("dead") || offered.services() == OF_ONE);
-            return seen.stream().allMatch(offered -> offered.services() == 0);
-        });
+        await().atMost(AWAIT_TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(POLL)
+                .until(() -> {
+                    List<Offered> seen = survivors.stream()
+                            .map(node -> node.services().offeredBy(victim, "doomed"))
+                            .toList();
+                    assertThat(seen)
+                            .allMatch(offered -> offered.status().equals("dead") || offered.services() == OF_ONE);
+                    return seen.stream().allMatch(offered -> offered.services() == 0);
+                });
 
         for (NodeProcess node : survivors) {
             assertThat(node.services().call("doomed-0", TIMEOUT)).isEqualTo("!NO_SUCH_SERVICE");
@@ -150,7 +154,9 @@ class ServicesIT {
                     .pollInterval(POLL)
                     .until(() -> doom(node, begin).size() == 1 + OF_ONE);
             List<String> reported = doom(node, begin);
-            assertThat(reported.get(0)).as("first of what " + node.name() + " told").isEqualTo("dead");
+            assertThat(reported.get(0))
+                    .as("first of what " + node.name() + " told")
+                    .isEqualTo("dead");
             assertThat(reported.subList(1, reported.size())).containsOnly("servicedown");
         }
     }

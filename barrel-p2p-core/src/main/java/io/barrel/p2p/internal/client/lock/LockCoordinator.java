@@ -77,6 +77,7 @@ final class LockCoordinator {
      */
     boolean canServe(Scope sender) {
         Scope localScope = context.scope();
-        return localScope.name().equals(sender.name()) && (localScope.name().isPresent() || !localScope.isOtherApplication(sender));
+        return localScope.name().equals(sender.name())
+                && (localScope.name().isPresent() || !localScope.isOtherApplication(sender));
     }
 }

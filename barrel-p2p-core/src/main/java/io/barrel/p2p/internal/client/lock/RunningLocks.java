@@ -113,7 +113,9 @@ final class RunningLocks implements LockContext {
         CompletionStage<LockReply> replied = services.messaging()
                 .request(to, Locks.ADDRESS, LockCodec.encode(request), REQUEST_TIMEOUT)
                 .thenApply(LockCodec::reply);
-        thenOnLoop(replied, (callback, failure) -> reply.accept(failure == null ? callback : replyForFailure(to, failure)));
+        thenOnLoop(
+                replied,
+                (callback, failure) -> reply.accept(failure == null ? callback : replyForFailure(to, failure)));
     }
 
     private static LockReply replyForFailure(NodeId from, Throwable failure) {

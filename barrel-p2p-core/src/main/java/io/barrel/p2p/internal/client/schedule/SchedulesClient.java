@@ -323,17 +323,23 @@ public final class SchedulesClient implements Schedules, Capability {
         activeRuns.begin(
                 to,
                 key(run.name()),
-                new Occurrence(run.name(), Instant.ofEpochMilli(occurrenceState.scheduledFor()), occurrenceState.attempt(), occurrenceState.missed()),
+                new Occurrence(
+                        run.name(),
+                        Instant.ofEpochMilli(occurrenceState.scheduledFor()),
+                        occurrenceState.attempt(),
+                        occurrenceState.missed()),
                 job.job(),
                 // Without a node, it has stopped in the meantime.
                 work -> running.get()
-                        .map(node -> meters.runs().measure(node, occurrenceState.scheduledFor(), occurrenceState.attempt(), work))
+                        .map(node -> meters.runs()
+                                .measure(node, occurrenceState.scheduledFor(), occurrenceState.attempt(), work))
                         .orElse(RunResult.REQUEUED),
                 result -> end(run, result));
     }
 
     private void end(TaskNotice.Run run, RunResult result) {
         OccurrenceState occurrenceState = run.occurrence();
-        submit(new ScheduleCommand.Ended(run.name(), occurrenceState.scheduledFor(), occurrenceState.attempt(), result));
+        submit(new ScheduleCommand.Ended(
+                run.name(), occurrenceState.scheduledFor(), occurrenceState.attempt(), result));
     }
 }

@@ -225,8 +225,9 @@ final class SqliteDatabase implements AutoCloseable {
                 ReplicaEntry entry = change.entry();
                 boolean archived = entry != null && entry.isArchived();
                 boolean wasInOther = (archived ? active : archive).delete(change);
-                boolean wasHere =
-                        entry == null ? active.delete(change) : (archived ? archive : active).put(change.stateName(), entry);
+                boolean wasHere = entry == null
+                        ? active.delete(change)
+                        : (archived ? archive : active).put(change.stateName(), entry);
                 if (!change.key().isEmpty()) {
                     added += (entry == null ? 0 : 1) - (wasHere || wasInOther ? 1 : 0);
                 }

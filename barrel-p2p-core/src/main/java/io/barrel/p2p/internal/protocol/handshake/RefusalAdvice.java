@@ -13,7 +13,8 @@ final class RefusalAdvice {
     /** One sentence for that word, which may be of a later version. */
     static String of(String reasonCode) {
         AuthFailure reason = AuthFailure.ofWord(reasonCode);
-        String advice = reason.word().equals(reasonCode) ? advice(reason) : "for a reason that this version does not know";
+        String advice =
+                reason.word().equals(reasonCode) ? advice(reason) : "for a reason that this version does not know";
         return "it refuses this node, " + advice + " (" + reasonCode + ")";
     }
 

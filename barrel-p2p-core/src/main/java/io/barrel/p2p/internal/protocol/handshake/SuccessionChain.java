@@ -49,7 +49,7 @@ public record SuccessionChain(List<SuccessionLink> links) {
     }
 
     /** The newest link. There must be one. */
-    SuccessionLink last() {
+    public SuccessionLink last() {
         return links.get(links.size() - 1);
     }
 
@@ -87,7 +87,7 @@ public record SuccessionChain(List<SuccessionLink> links) {
      * @param afterMillis links up to then are not followed
      * @return the links in order; empty if they do not lead there
      */
-    Optional<List<SuccessionLink>> pathFrom(NodeId node, PublicKey from, long afterMillis) {
+    public Optional<List<SuccessionLink>> pathFrom(NodeId node, PublicKey from, long afterMillis) {
         for (int begin = links.size() - 1; begin >= 0; begin--) {
             if (links.get(begin).oldKey().equals(from)) {
                 List<SuccessionLink> path = links.subList(begin, links.size());

@@ -27,7 +27,7 @@ public record SuccessionLink(
     }
 
     /** Whether both keys signed; the old one's signature is checked first, so that a forgery costs one check only. */
-    boolean isSigned(NodeId node) {
+    public boolean isSigned(NodeId node) {
         byte[] message = message(node, oldKey, newKey, issuedAtMillis);
         return NodeIdentity.verify(oldKey, message, oldSignature) && NodeIdentity.verify(newKey, message, newSignature);
     }

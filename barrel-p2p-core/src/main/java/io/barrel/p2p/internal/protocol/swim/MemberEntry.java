@@ -44,7 +44,8 @@ record MemberEntry(
 
     /** The same member, incarnation and refutation with another status. */
     MemberEntry with(MemberStatus newStatus, long now, @Nullable NodeId by, @Nullable SuspicionReason newReason) {
-        return new MemberEntry(node, incarnation, refutation, newStatus, address, metadata, now, by, newReason, version);
+        return new MemberEntry(
+                node, incarnation, refutation, newStatus, address, metadata, now, by, newReason, version);
     }
 
     /** A copy with another time. */

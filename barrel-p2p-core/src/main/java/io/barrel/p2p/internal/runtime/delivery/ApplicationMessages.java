@@ -71,7 +71,8 @@ public final class ApplicationMessages implements MessagingPort {
         this.statistics = statistics;
         this.loop = loop;
         this.maxQueueUtilization = maxQueueUtilization;
-        this.limit = new InFlightLimit("messages", MAX_PENDING, dependencies.memory().sent());
+        this.limit =
+                new InFlightLimit("messages", MAX_PENDING, dependencies.memory().sent());
         this.casts = new OneWayBatcher(this, requests, limit);
         this.dispatcher = new HandlerDispatcher(dependencies, input -> requests.post(() -> feed(input)), loop);
     }

@@ -150,7 +150,8 @@ public final class NodeExecutors {
                 settings.options(StreamConfig.class, StreamConfig.DEFAULT).handlerThreads(),
                 STREAM_TASKS);
         this.handlers = executor(user, "handlers", settings.messaging().handlerThreads(), HANDLER_TASKS);
-        this.nestedHandlers = executor(user, "beside", MessagingDependencies.MAX_NESTED, MessagingDependencies.MAX_NESTED);
+        this.nestedHandlers =
+                executor(user, "beside", MessagingDependencies.MAX_NESTED, MessagingDependencies.MAX_NESTED);
         this.replies = executor(user, "replies", REPLY_THREADS, REPLY_TASKS);
 
         ThreadFactory internalThreads = new FatalErrorThreadFactory(FatalErrorThreadFactory::daemon, loop::fail);

@@ -134,7 +134,8 @@ final class SyncDriver {
     private void apply(String stateName, SyncOutput output) {
         if (output instanceof SyncOutput.AwaitDisk request) {
             store.stored(stateName).whenComplete((done, failure) -> {
-                NodeInput response = new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, failure == null));
+                NodeInput response =
+                        new NodeInput.OfSync(stateName, new SyncInput.DiskFlushed(request, failure == null));
                 requests.post(() -> machine.accept(response));
             });
         } else if (output instanceof SyncOutput.SetAside aside) {

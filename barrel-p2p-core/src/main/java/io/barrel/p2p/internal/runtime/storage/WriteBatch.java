@@ -57,7 +57,8 @@ final class WriteBatch {
 
     /** Removes its change of the same key; returns whether there was one. */
     boolean removeKeyOf(NodeOutput.Persist change) {
-        NodeOutput.Persist before = changes.isEmpty() ? null : changes.remove(new RowKey(change.stateName(), change.key()));
+        NodeOutput.Persist before =
+                changes.isEmpty() ? null : changes.remove(new RowKey(change.stateName(), change.key()));
         bytes -= before == null ? 0 : bytes(before);
         return before != null;
     }

@@ -86,7 +86,9 @@ final class DisabledJobs {
             // Not when the holder is about to write, too.
             boolean noWriteExpected =
                     state.due() - wall > CHECK_MILLIS / 2 || state.control().paused();
-            if (now - job.since >= ROLLOUT_MILLIS && partlyDisabledFor >= PARTLY_DISABLED_MILLIS / 2 && noWriteExpected) {
+            if (now - job.since >= ROLLOUT_MILLIS
+                    && partlyDisabledFor >= PARTLY_DISABLED_MILLIS / 2
+                    && noWriteExpected) {
                 table.update(name, state.with(state.control().withPartlyOffAt(wall)));
             }
         } else {

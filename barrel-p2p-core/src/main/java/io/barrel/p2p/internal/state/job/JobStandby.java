@@ -59,7 +59,8 @@ final class JobStandby {
         long ran = state.isStarted()
                 ? state.occurrence().scheduledFor()
                 : last == null ? 0 : last.scheduledFor().toEpochMilli();
-        long since = ran <= startedAtWall && wall - startedAtWall <= FAILED_RELEASE_MILLIS ? startedAtWall : lastSeenWall;
+        long since =
+                ran <= startedAtWall && wall - startedAtWall <= FAILED_RELEASE_MILLIS ? startedAtWall : lastSeenWall;
         return Math.min(wall, Math.max(since, Math.max(ran, state.control().pauseChangedAt())));
     }
 }

@@ -93,7 +93,7 @@ public record JobState(
     }
 
     /** The state of a new job. */
-    static JobState newJob(TaskDefinition declaration) {
+    public static JobState newJob(TaskDefinition declaration) {
         return new JobState(declaration, 0, OccurrenceState.of(0, 0, 0), null, 0, 0, null, null);
     }
 
@@ -303,12 +303,12 @@ public record JobState(
     }
 
     /** The last tick that ran to its end or was abandoned; 0 if none is known. */
-    long lastFinishedTick() {
+    public long lastFinishedTick() {
         return last == null ? 0 : Math.min(previous, last.scheduledFor().toEpochMilli());
     }
 
     /** The next occurrence is known. */
-    JobState planned(TickPlan plan) {
+    public JobState planned(TickPlan plan) {
         int missed = occurrence.missed() + plan.missed();
         OccurrenceState next = plan.run() == 0
                 ? OccurrenceState.of(plan.following(), 0, missed)
@@ -327,7 +327,7 @@ public record JobState(
     }
 
     /** A node has begun to run it, with that timeout; 0 for none. */
-    JobState started(RunOwner by, long timeoutMillis) {
+    public JobState started(RunOwner by, long timeoutMillis) {
         OccurrenceState started = new OccurrenceState(
                 occurrence.scheduledFor(),
                 occurrence.following(),

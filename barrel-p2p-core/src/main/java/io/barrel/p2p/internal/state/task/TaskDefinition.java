@@ -23,7 +23,7 @@ public record TaskDefinition(
     public static final int MAX_TEXT_LENGTH = 500;
 
     /** The definition of a job. */
-    TaskDefinition(String recurrence, Missed missed, long notLaterMillis, int attempts) {
+    public TaskDefinition(String recurrence, Missed missed, long notLaterMillis, int attempts) {
         this(recurrence, missed, notLaterMillis, attempts, ByteString.EMPTY, 0);
     }
 

@@ -13,7 +13,8 @@ public sealed interface TaskNotice extends StateNotice {
     }
 
     /** Run an occurrence, then report its result. Its entry already says that it runs here. */
-    record Run(String topic, String name, TaskDefinition declaration, OccurrenceState occurrence) implements TaskNotice {}
+    record Run(String topic, String name, TaskDefinition declaration, OccurrenceState occurrence)
+            implements TaskNotice {}
 
     /** Warn of, interrupt or abandon a run. */
     record Intervene(String topic, String name, WatchdogAction intervention) implements TaskNotice {}

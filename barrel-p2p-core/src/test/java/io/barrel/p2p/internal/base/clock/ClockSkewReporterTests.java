@@ -63,7 +63,9 @@ class ClockSkewReporterTests {
     @Test
     void wrongClockIsReportedAsSoonAsItIsKnown() {
         assertThat(during(10, ONE_OF_TWO)).extracting(ClockSkewReport::subject).containsExactly(Subject.UNDECIDED);
-        assertThat(during(20, LOCAL_DIFFERS)).extracting(ClockSkewReport::subject).containsExactly(Subject.SELF);
+        assertThat(during(20, LOCAL_DIFFERS))
+                .extracting(ClockSkewReport::subject)
+                .containsExactly(Subject.SELF);
     }
 
     @Test

@@ -63,7 +63,8 @@ class ReachabilityCheckTests {
     void peersHaveTimeToDialBeforeTheyAreAsked() {
         dialled("a", NAT);
         for (int round = 0; round < ReachabilityCheck.CHECKS_PER_STEP; round++) {
-            assertThat(doubts.check(advertised, observations, alone, localAddresses::contains)).isEqualTo(new Step.Wait());
+            assertThat(doubts.check(advertised, observations, alone, localAddresses::contains))
+                    .isEqualTo(new Step.Wait());
         }
 
         dialledBy("b", INSIDE);
@@ -143,18 +144,21 @@ class ReachabilityCheckTests {
         dialled("a", new PeerAddress("10.0.0.7", 9100));
         dialled("b", new PeerAddress("10.0.0.7", 9100));
 
-        assertThat(doubts.check(advertised, observations, false, localAddresses::contains)).isEqualTo(new Step.Move("10.0.0.7"));
+        assertThat(doubts.check(advertised, observations, false, localAddresses::contains))
+                .isEqualTo(new Step.Move("10.0.0.7"));
     }
 
     @Test
     void onePeerDecidesOnlyIfThereIsNoOther() {
         localAddresses = Set.of("172.17.0.2", "10.0.0.7");
         dialled("a", new PeerAddress("10.0.0.7", 9100));
-        assertThat(doubts.check(advertised, observations, false, localAddresses::contains)).isEqualTo(new Step.Wait());
+        assertThat(doubts.check(advertised, observations, false, localAddresses::contains))
+                .isEqualTo(new Step.Wait());
 
         alone = true;
 
-        assertThat(doubts.check(advertised, observations, true, localAddresses::contains)).isEqualTo(new Step.Move("10.0.0.7"));
+        assertThat(doubts.check(advertised, observations, true, localAddresses::contains))
+                .isEqualTo(new Step.Move("10.0.0.7"));
     }
 
     @Test

@@ -364,7 +364,8 @@ class DataDirectoryTests {
     private static void refused(ThrowingCallable attempt, Kind kind, String... messageParts) {
         assertThatExceptionOfType(NodeStartException.class).isThrownBy(attempt).satisfies(e -> {
             assertThat(e.kind()).isEqualTo(kind);
-            assertThat(messageParts).allSatisfy(part -> assertThat(e.getMessage()).contains(part));
+            assertThat(messageParts)
+                    .allSatisfy(part -> assertThat(e.getMessage()).contains(part));
             assertThat(e.remedy()).isNotBlank();
         });
     }

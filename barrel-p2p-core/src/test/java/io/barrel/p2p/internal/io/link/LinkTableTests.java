@@ -429,7 +429,8 @@ class LinkTableTests {
         table.dialFailed(recorder.dials.get(0), REFUSED);
 
         assertThat(table.framesDropped()).isEqualTo(1);
-        assertThat(recorder.lines).containsExactly("linked z@test", "unlinked z@test US REJECTED", "connectFailed z@test");
+        assertThat(recorder.lines)
+                .containsExactly("linked z@test", "unlinked z@test US REJECTED", "connectFailed z@test");
     }
 
     @Test

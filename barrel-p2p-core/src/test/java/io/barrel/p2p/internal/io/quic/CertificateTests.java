@@ -86,12 +86,14 @@ class CertificateTests {
     @Test
     @Tag("long")
     void everyKindOfKeyThatIsTakenWorks() {
-        for (SelfSigned selfSigned : List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
+        for (SelfSigned selfSigned :
+                List.of(SelfSigned.rsa(2_048), SelfSigned.rsa(4_096), SelfSigned.ec("secp256r1"))) {
             a.transport.certificate(selfSigned.key(), selfSigned.x509());
             assertExchangesFrames(a.link(b));
             b.link(a);
             List<byte[]> presented = presentedTo(b);
-            assertThat(presented.subList(presented.size() - 2, presented.size())).containsOnly(der(selfSigned.x509()));
+            assertThat(presented.subList(presented.size() - 2, presented.size()))
+                    .containsOnly(der(selfSigned.x509()));
         }
     }
 

@@ -32,7 +32,11 @@ class FrameWriterTests {
     private final class Stream extends ChannelOutboundHandlerAdapter {
 
         final FrameWriter writer = new FrameWriter(
-                afterRead::add, UnpooledByteBufAllocator.DEFAULT, 0, () -> events.add("taken"), () -> events.add("failed"));
+                afterRead::add,
+                UnpooledByteBufAllocator.DEFAULT,
+                0,
+                () -> events.add("taken"),
+                () -> events.add("failed"));
         final Queue<ByteBuf> writes = new ArrayDeque<>();
         final Queue<ChannelPromise> promises = new ArrayDeque<>();
 

@@ -60,8 +60,8 @@ class HandshakeAbuseTests {
         LocalNode node = fixture.node("a");
         RawConnection connection = fixture.attacker().dial(AttackFixture.address(node));
 
-        RawHandshake skewed =
-                new RawHandshake(connection, fixture.handshakes("late"), () -> System.currentTimeMillis() + offMillis, 9);
+        RawHandshake skewed = new RawHandshake(
+                connection, fixture.handshakes("late"), () -> System.currentTimeMillis() + offMillis, 9);
 
         fixture.awaitRefusals(node, AuthFailure.TIMESTAMP_SKEW, 1);
         await().atMost(AttackFixture.AWAIT_TIMEOUT).until(connection::isClosed);
@@ -131,7 +131,8 @@ class HandshakeAbuseTests {
         fixture.awaitRefusals(node, AuthFailure.MALFORMED_MESSAGE, connections.size());
 
         assertThat(AttackFixture.failures(node)).containsOnlyKeys(AuthFailure.MALFORMED_MESSAGE);
-        await().atMost(AttackFixture.AWAIT_TIMEOUT).until(() -> connections.stream().allMatch(RawConnection::isClosed));
+        await().atMost(AttackFixture.AWAIT_TIMEOUT)
+                .until(() -> connections.stream().allMatch(RawConnection::isClosed));
         assertThat(connections)
                 .allSatisfy(
                         connection -> assertThat(connection.closeCode()).isEqualTo(CloseReason.AUTHENTICATION.code()));

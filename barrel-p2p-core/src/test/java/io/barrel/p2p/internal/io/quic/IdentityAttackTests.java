@@ -78,7 +78,10 @@ class IdentityAttackTests {
                         new SecureRandom())
                 .identity();
         RawConnection connection = fixture.dial();
-        runHandshake(connection, fixture.fixture.handshakes("friend", friends, Cookie.of("a guess")), UnaryOperator.identity());
+        runHandshake(
+                connection,
+                fixture.fixture.handshakes("friend", friends, Cookie.of("a guess")),
+                UnaryOperator.identity());
 
         fixture.awaitRefusals(AuthFailure.COOKIE_MISMATCH, 1);
         fixture.assertUnharmed(fixture.pinsOfStrangers());
@@ -167,7 +170,8 @@ class IdentityAttackTests {
     }
 
     /** A genuine handshake of which HELLO is changed. */
-    private static void runHandshake(RawConnection connection, HandshakeFactory handshakes, UnaryOperator<byte[]> change) {
+    private static void runHandshake(
+            RawConnection connection, HandshakeFactory handshakes, UnaryOperator<byte[]> change) {
         new RawHandshake(connection, handshakes, System::currentTimeMillis, Integer.MAX_VALUE, messages -> {
             ByteBuffer in = ByteBuffer.wrap(messages);
             while (in.hasRemaining()) {

@@ -176,7 +176,9 @@ class MemberAttackTests {
             sendGossip(push("prices", MALLORY, 0, ByteBuffer.wrap(new byte[] {8})));
             eventually().until(() -> delivered.size() == 2 && fixture.count("plumtree.gossip.received") >= received);
         }
-        assertThat(delivered).extracting(broadcast -> broadcast.payload().get(0)).containsExactly((byte) 7, (byte) 8);
+        assertThat(delivered)
+                .extracting(broadcast -> broadcast.payload().get(0))
+                .containsExactly((byte) 7, (byte) 8);
         fixture.assertUnharmed("mallory");
     }
 

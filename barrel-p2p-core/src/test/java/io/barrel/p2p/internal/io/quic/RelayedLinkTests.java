@@ -28,8 +28,8 @@ class RelayedLinkTests {
                 TransportTestNode b = TransportTestNode.start("b")) {
             forward(a, b);
             forward(b, a);
-            a.run(() ->
-                    a.transport.dial(DialRequest.over(ROUTE, b.address(), 0, TransportTestNode.AWAIT_TIMEOUT.toMillis())));
+            a.run(() -> a.transport.dial(
+                    DialRequest.over(ROUTE, b.address(), 0, TransportTestNode.AWAIT_TIMEOUT.toMillis())));
             await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> !a.links.isEmpty());
             a.send(a.lastLink(), Protocols.MEMBERSHIP, new byte[10_000]);
             await().atMost(TransportTestNode.AWAIT_TIMEOUT).until(() -> b.frames.size() == 1);

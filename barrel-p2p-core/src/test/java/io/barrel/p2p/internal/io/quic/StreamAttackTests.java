@@ -116,7 +116,9 @@ class StreamAttackTests {
             member.send(lane, frame);
         }
 
-        eventually().until(() -> fixture.count("streams.preamble.dropped") == before + lanes && ignoredMessages() == ignoredBefore + lanes);
+        eventually()
+                .until(() -> fixture.count("streams.preamble.dropped") == before + lanes
+                        && ignoredMessages() == ignoredBefore + lanes);
         assertThat(fixture.isLinked(member.name)).isTrue();
         fixture.assertUnharmed(fixture.pinsOfStrangers());
     }

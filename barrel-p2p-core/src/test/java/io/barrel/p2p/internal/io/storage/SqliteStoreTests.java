@@ -262,7 +262,8 @@ class SqliteStoreTests {
                 .isTrue();
         assertThat(store.entries()).isEqualTo(2);
         store.close();
-        assertThat(read().entries().get(STATE_NAME)).containsExactlyInAnyOrder(entry("a", 1, "one"), entry("b", 1, "one"));
+        assertThat(read().entries().get(STATE_NAME))
+                .containsExactlyInAnyOrder(entry("a", 1, "one"), entry("b", 1, "one"));
     }
 
     @Test

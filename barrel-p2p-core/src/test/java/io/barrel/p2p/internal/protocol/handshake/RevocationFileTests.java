@@ -54,7 +54,8 @@ class RevocationFileTests {
     private static void revoke(RevocationRegistry registry, NodeId node) {
         RevocationReplica replica = new RevocationReplica(
                 registry, ReplicaConfig.DEFAULT, new SplittableRandom(1), new RecordingEffects<>(output -> {}));
-        replica.handle(new StateInput.Execute(new Revoke(registry.issue(IDENTITY, node, List.of(KEY), "stolen", 1))), 0);
+        replica.handle(
+                new StateInput.Execute(new Revoke(registry.issue(IDENTITY, node, List.of(KEY), "stolen", 1))), 0);
     }
 
     private static List<Revocation> read(Path directory) {

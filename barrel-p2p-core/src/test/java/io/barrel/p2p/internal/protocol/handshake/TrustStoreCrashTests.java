@@ -79,7 +79,8 @@ class TrustStoreCrashTests {
 
     private Path fresh() {
         Path directory = root.resolve(Integer.toString(runs++));
-        FileTrustStore store = FileTrustStore.open(directory, 100, EARLIER, CrashingFileOperations.neverCrashing(), 100);
+        FileTrustStore store =
+                FileTrustStore.open(directory, 100, EARLIER, CrashingFileOperations.neverCrashing(), 100);
         store.pin(PINNED, key(1), Pin.Source.TOFU);
         store.pin(HASHED, key(2), Pin.Source.OPERATOR);
         store.pin(NodeId.of("other@host"), key(3), Pin.Source.OPERATOR);
@@ -97,7 +98,8 @@ class TrustStoreCrashTests {
         assertNothingIsLeftOver(directory);
         assertNothingIsOpenToOthers(directory);
         assertThat(DirectoryAssertions.tree(directory)).hasSize(pins.size() + 2); // itself and the index
-        assertThat(open(directory, CrashingFileOperations.neverCrashing()).pins()).isEqualTo(pins);
+        assertThat(open(directory, CrashingFileOperations.neverCrashing()).pins())
+                .isEqualTo(pins);
         return pins;
     }
 

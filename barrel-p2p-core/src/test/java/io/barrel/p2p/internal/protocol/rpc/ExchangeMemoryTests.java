@@ -463,7 +463,9 @@ class ExchangeMemoryTests {
 
         net.restoreFor(b, a);
         net.run(100);
-        assertThat(a.outcome(longTimeoutCall)).as("it is told, and does not wait on").isEqualTo("UNREACHABLE");
+        assertThat(a.outcome(longTimeoutCall))
+                .as("it is told, and does not wait on")
+                .isEqualTo("UNREACHABLE");
     }
 
     @Test

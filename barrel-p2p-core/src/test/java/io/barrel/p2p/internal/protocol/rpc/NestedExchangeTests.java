@@ -102,8 +102,8 @@ class NestedExchangeTests {
 
         private void take(Node node, ProtocolOutput output) {
             if (output instanceof ExchangeOutput.Deliver deliver) {
-                Deque<Delivery> queue =
-                        orderedQueues.computeIfAbsent(deliver.delivery().orderingKey(), conversation -> new ArrayDeque<>());
+                Deque<Delivery> queue = orderedQueues.computeIfAbsent(
+                        deliver.delivery().orderingKey(), conversation -> new ArrayDeque<>());
                 queue.add(deliver.delivery());
                 if (queue.size() == 1) {
                     beginNext(node, queue);

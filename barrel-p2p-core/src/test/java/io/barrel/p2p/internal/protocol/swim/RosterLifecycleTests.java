@@ -118,7 +118,8 @@ class RosterLifecycleTests extends RosterFixture {
         self.handle(new RosterInput.Leave());
         MemberEntry announced = RosterNet.alive("self", self.incarnation, 7)
                 .with(MemberStatus.DEAD, EPOCH, A, SuspicionReason.LINK_LOST);
-        self.handle(new RosterInput.Received(NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(announced)))));
+        self.handle(new RosterInput.Received(
+                NEIGHBOUR, new ReplicaMessage.Push(1, List.of(RosterCodec.encode(announced)))));
         self.outputs.clear();
         self.handle(new RosterInput.Start());
         assertThat(localEntry().refutation()).isEqualTo(8);

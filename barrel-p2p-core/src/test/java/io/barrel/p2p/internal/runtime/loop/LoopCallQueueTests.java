@@ -90,7 +90,8 @@ class LoopCallQueueTests {
 
     @Test
     void callerMaySubmitAgainAsSoonAsItsFutureCompletes() {
-        CompletableFuture<Boolean> refused = submit(100).thenApply(response -> submit(100).isDone());
+        CompletableFuture<Boolean> refused =
+                submit(100).thenApply(response -> submit(100).isDone());
         loop.advance(0);
         begun.get(0).complete("yes");
         threads.runAll();

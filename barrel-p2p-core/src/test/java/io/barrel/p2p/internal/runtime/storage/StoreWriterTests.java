@@ -170,7 +170,8 @@ class StoreWriterTests {
     @Test
     void entriesAreDeletedOnlyWhenTheyAreSetAside() {
         store.asideFailure = new StoreException(StoreException.Reason.DISK_FULL, "full", null);
-        writer.setAside(STATE_NAME, List.of(Objects.requireNonNull(keep("a", 1, "one").entry())));
+        writer.setAside(
+                STATE_NAME, List.of(Objects.requireNonNull(keep("a", 1, "one").entry())));
         writer.enqueue(keep("b", 1, "one"));
         advance(StoreWriter.LINGER_MILLIS);
         assertThat(store.written).isEmpty();

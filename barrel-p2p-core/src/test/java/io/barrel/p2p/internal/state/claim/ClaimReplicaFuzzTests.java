@@ -14,13 +14,13 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.Claim.HandOver;
@@ -86,7 +86,9 @@ class ClaimReplicaFuzzTests {
             case 1 -> new StateInput.Execute(command(random, group));
             case 2 -> {
                 roster.put(
-                        peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), random.nextBoolean()));
+                        peer,
+                        new MemberLiveness(
+                                INCARNATION + random.nextInt(3), random.nextBoolean(), random.nextBoolean()));
                 yield new StateInput.MemberChanged(peer);
             }
             case 3 -> new ReplicaInput.NeighborUp(peer);
@@ -174,6 +176,7 @@ class ClaimReplicaFuzzTests {
                 List.of(new HandOver(random.any(NODES), timestamp, Set.of(random.nextInt(SEATS)))));
         ByteString value =
                 random.nextInt(8) == 0 ? ByteString.copyFrom(random.bytes(40)) : ClaimCodec.encode(claim, Scope.NONE);
-        return new OwnedEntry(random.any(GROUPS), node, incarnation, timestamp, random.nextInt(8) == 0 ? null : value).encode();
+        return new OwnedEntry(random.any(GROUPS), node, incarnation, timestamp, random.nextInt(8) == 0 ? null : value)
+                .encode();
     }
 }

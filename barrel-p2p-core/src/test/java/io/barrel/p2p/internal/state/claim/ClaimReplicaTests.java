@@ -57,8 +57,12 @@ class ClaimReplicaTests {
             roster.put(OTHER, new MemberLiveness(INCARNATION + incarnation, true, false));
             // The roster knows of the restart before the claims do.
             replica.handle(new StateInput.MemberChanged(OTHER), incarnation);
-            OwnedEntry entry =
-                    new OwnedEntry("leader:x", OTHER, INCARNATION + incarnation, INCARNATION + incarnation, ClaimCodec.encode(claim, Scope.NONE));
+            OwnedEntry entry = new OwnedEntry(
+                    "leader:x",
+                    OTHER,
+                    INCARNATION + incarnation,
+                    INCARNATION + incarnation,
+                    ClaimCodec.encode(claim, Scope.NONE));
             replica.handle(new ReplicaInput.Delta(OTHER, List.of(entry.encode())), incarnation);
         }
         assertThat(replica.view().group("leader:x").participants()).hasSize(1);

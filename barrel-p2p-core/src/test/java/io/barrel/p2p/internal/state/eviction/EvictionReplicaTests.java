@@ -11,11 +11,11 @@ import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -160,15 +160,16 @@ class EvictionReplicaTests {
         assertThat(evict("c"))
                 .filteredOn(StateOutput.CommandCompleted.class::isInstance)
                 .singleElement()
-                .satisfies(completed -> assertThat(
-                                ((StateOutput.CommandCompleted) completed).result().outcome())
+                .satisfies(completed -> assertThat(((StateOutput.CommandCompleted) completed)
+                                .result()
+                                .outcome())
                         .isEqualTo(CommandResult.Outcome.REFUSED));
         handle(new ReplicaInput.NeighborUp(OTHER));
         assertThat(evict("d"))
                 .filteredOn(StateOutput.CommandCompleted.class::isInstance)
                 .singleElement()
-                .satisfies(completed ->
-                        assertThat(((StateOutput.CommandCompleted) completed).result()).isEqualTo(CommandResult.DONE));
+                .satisfies(completed -> assertThat(((StateOutput.CommandCompleted) completed).result())
+                        .isEqualTo(CommandResult.DONE));
     }
 
     @Test
@@ -186,7 +187,9 @@ class EvictionReplicaTests {
                         new StateOutput.Emit(new CachesEmptied("apart")));
         setLiveness(false, LONG_AGO);
         live(Duration.ofMinutes(3));
-        assertThat(setLiveness(true, wall << 16)).as("a member that has restarted").isEmpty();
+        assertThat(setLiveness(true, wall << 16))
+                .as("a member that has restarted")
+                .isEmpty();
     }
 
     private List<ProtocolOutput> setLiveness(boolean present, long incarnation) {

@@ -8,7 +8,6 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -16,6 +15,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.map.MapStatus;
@@ -393,8 +393,9 @@ class MapsReplicaTests {
 
     @Test
     void valueOfALaterVersionIsKeptAndHidden() {
-        ByteString version =
-                ByteString.copyFrom(ByteBuffer.allocate(8).putLong(INCARNATION).flip()).concat(bytes("x@h"));
+        ByteString version = ByteString.copyFrom(
+                        ByteBuffer.allocate(8).putLong(INCARNATION).flip())
+                .concat(bytes("x@h"));
         ReplicaEntry unknown =
                 new ReplicaEntry(MapEntryCodec.encode(new MapKey(MAP, bytes("a"))), version, bytes("no value"));
         one.handle(new ReplicaInput.Delta(other.name, List.of(unknown)));

@@ -8,11 +8,11 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
@@ -121,7 +121,11 @@ class ReminderSchedulerTests {
     private void end(TaskNotice.Run run, RunResult result) {
         outputs.clear();
         submit(new ReminderCommand.Ended(
-                run.topic(), run.name(), run.occurrence().scheduledFor(), run.occurrence().attempt(), result));
+                run.topic(),
+                run.name(),
+                run.occurrence().scheduledFor(),
+                run.occurrence().attempt(),
+                result));
     }
 
     @Test
@@ -152,8 +156,8 @@ class ReminderSchedulerTests {
         advance(Duration.ofSeconds(1));
         assertThat(notices(TaskNotice.Run.class)).isEmpty();
         notices(ReminderPlanRequest.class)
-                .forEach(
-                        request -> submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null)));
+                .forEach(request ->
+                        submit(new ReminderCommand.Planned(request.topic(), request.name(), request.after(), null)));
         assertThat(notices(TaskNotice.Run.class))
                 .extracting(TaskNotice.Run::name)
                 .containsExactly("c");

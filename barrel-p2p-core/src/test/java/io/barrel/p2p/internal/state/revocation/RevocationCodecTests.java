@@ -130,8 +130,8 @@ class RevocationCodecTests {
         }
         assertMalformed(with(many.build().toByteString()));
         assertMalformed(new ReplicaEntry(VALID.key(), ByteString.copyFrom(new byte[7]), VALID.value()));
-        assertMalformed(
-                new ReplicaEntry(VALID.key(), ByteString.copyFrom(new byte[] {-1, 0, 0, 0, 0, 0, 0, 0}), VALID.value()));
+        assertMalformed(new ReplicaEntry(
+                VALID.key(), ByteString.copyFrom(new byte[] {-1, 0, 0, 0, 0, 0, 0, 0}), VALID.value()));
         assertMalformed(new ReplicaEntry(VALID.key().substring(0, 32), VALID.version(), VALID.value()));
     }
 

@@ -135,8 +135,8 @@ class RevocationRegistryTests {
     void aLaterRevocationByThisNodeBarsTheFormerKeysAsWell() {
         registry.add(registry.issue(ADMIN, THIEF, List.of(KEY), "stolen", 5).signed(), true);
 
-        SignedRevocation later =
-                registry.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3).signed();
+        SignedRevocation later = registry.issue(ADMIN, THIEF, List.of(OTHER_KEY), "stolen again", 3)
+                .signed();
 
         assertThat(later.keys()).containsExactly(KEY, OTHER_KEY);
         assertThat(later.issuedAt()).isEqualTo(6);
@@ -153,7 +153,8 @@ class RevocationRegistryTests {
 
     @Test
     void aRevokerIsKnownByItsKey() {
-        assertThat(registry.honours(RevocationCodec.key(ADMIN.publicKey(), THIEF))).isTrue();
+        assertThat(registry.honours(RevocationCodec.key(ADMIN.publicKey(), THIEF)))
+                .isTrue();
         assertThat(registry.honours(RevocationCodec.key(STRANGER.publicKey(), THIEF)))
                 .isFalse();
         assertThat(fingerprint(ADMIN)).hasSize(64);

@@ -15,13 +15,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -180,7 +180,8 @@ class RevocationReplicaTests {
 
     @Test
     void whatThisNodeIssuesIsBroadcast() {
-        replica.handle(new StateInput.Execute(new Revoke(registry.issue(STRANGER, THIEF, List.of(KEY), "stolen", 1))), 0);
+        replica.handle(
+                new StateInput.Execute(new Revoke(registry.issue(STRANGER, THIEF, List.of(KEY), "stolen", 1))), 0);
 
         assertThat(emittedEvents()).containsExactly(new NodeRevoked(THIEF, SELF, "stolen"));
         assertThat(outputs)

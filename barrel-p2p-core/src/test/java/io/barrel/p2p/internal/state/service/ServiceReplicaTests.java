@@ -8,13 +8,13 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.service.ServiceInstance;
@@ -132,7 +132,8 @@ class ServiceReplicaTests {
         member(X, INCARNATION, true);
         int many = 2 * ServiceReplica.BATCH_SIZE + 1;
         for (int i = 0; i < many; i++) {
-            ServiceEntry entry = new ServiceEntry("service-" + i, X, INCARNATION, timestamp(EPOCH), true, Map.of(), EPOCH);
+            ServiceEntry entry =
+                    new ServiceEntry("service-" + i, X, INCARNATION, timestamp(EPOCH), true, Map.of(), EPOCH);
             handle(new ReplicaInput.Delta(X, List.of(ServiceCodec.encode(entry))));
         }
         outputs.clear();

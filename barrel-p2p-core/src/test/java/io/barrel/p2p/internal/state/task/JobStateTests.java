@@ -99,8 +99,8 @@ class JobStateTests {
                         .control()
                         .previousRecurrence())
                 .as("ticks before the change are those of the former recurrence")
-                .isEqualTo(
-                        new PreviousRecurrence("every:PT1M", started.occurrence().following(), later));
+                .isEqualTo(new PreviousRecurrence(
+                        "every:PT1M", started.occurrence().following(), later));
         JobState putBack = Redefinition.declared(started.ended(NODE, RunResult.REQUEUED, TICK + 5), hourly, TICK + 9);
         assertThat(putBack.isAwaitingRetry()).isTrue();
         assertThat(putBack.occurrence().scheduledFor()).isEqualTo(TICK);

@@ -118,7 +118,8 @@ class ReminderTests {
             assertThat(fired.due()).isEqualTo(NOW + 1);
             JobState started = fired.started(NODE, 0);
             assertThat(started.occurrence().scheduledFor()).isEqualTo(state.due());
-            assertThat(started.ended(NODE, RunResult.DONE, NOW + 2).isFinished()).isTrue();
+            assertThat(started.ended(NODE, RunResult.DONE, NOW + 2).isFinished())
+                    .isTrue();
         });
     }
 

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A stub node that gives the same response to each command. */
-final class StubClaimPort implements ClaimPort {
+public final class StubClaimPort implements ClaimPort {
 
-    static final long WALL_MILLIS = 1_800_000_000_000L;
+    public static final long WALL_MILLIS = 1_800_000_000_000L;
 
-    final List<StateCommand> commands = new ArrayList<>();
+    public final List<StateCommand> commands = new ArrayList<>();
     private final CommandResult result;
 
-    StubClaimPort(CommandResult result) {
+    public StubClaimPort(CommandResult result) {
         this.result = result;
     }
 

@@ -31,7 +31,8 @@ record NodeDescriptor(
 
     static NodeDescriptor of(Optional<NodeInfo> node) {
         return node.map(NodeDescriptor::of)
-                .orElseGet(() -> new NodeDescriptor(null, lowerCaseName(NodeState.STOPPED), null, null, null, null, null, null));
+                .orElseGet(() ->
+                        new NodeDescriptor(null, lowerCaseName(NodeState.STOPPED), null, null, null, null, null, null));
     }
 
     private static NodeDescriptor of(NodeInfo node) {

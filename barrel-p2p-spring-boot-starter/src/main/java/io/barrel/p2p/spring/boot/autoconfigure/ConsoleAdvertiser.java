@@ -51,8 +51,8 @@ final class ConsoleAdvertiser {
         boolean secure = binder.bind(server + ".ssl", Ssl.class)
                 .map(ssl -> Ssl.isEnabled(ssl))
                 .orElse(false);
-        return (secure ? "https://:" : "http://:") + management + (separatePort ? paths.ownActuator() : paths.actuator()) + "/"
-                + endpointPath;
+        return (secure ? "https://:" : "http://:") + management
+                + (separatePort ? paths.ownActuator() : paths.actuator()) + "/" + endpointPath;
     }
 
     private static boolean fits(Map<String, String> metadata) {

@@ -15,7 +15,8 @@ final class CallWhileBeansAreMadeFailureAnalyzer extends AbstractFailureAnalyzer
         Throwable tooEarly = null;
         for (Throwable next = rootFailure; next != null; next = next.getCause()) {
             if (next instanceof BeanCreationException creationFailure) {
-                caller = "The bean '" + creationFailure.getBeanName() + "' calls the cluster while it is being created.";
+                caller =
+                        "The bean '" + creationFailure.getBeanName() + "' calls the cluster while it is being created.";
             } else if (next instanceof ApplicationContextException) {
                 caller = next.getMessage() + ": it calls the cluster before its node has started.";
             } else if (isTooEarly(next)) {

@@ -126,7 +126,8 @@ final class ElectionWait {
         long now = System.nanoTime();
         Warning warning = new Warning(method, cause);
         Long last = warnedAt.putIfAbsent(warning, now);
-        boolean shouldWarn = last == null || (now - last >= WARNING_INTERVAL.toNanos() && warnedAt.replace(warning, last, now));
+        boolean shouldWarn =
+                last == null || (now - last >= WARNING_INTERVAL.toNanos() && warnedAt.replace(warning, last, now));
         logger.atLevel(shouldWarn ? Level.WARN : Level.DEBUG)
                 .addKeyValue("election", method.election())
                 .log(

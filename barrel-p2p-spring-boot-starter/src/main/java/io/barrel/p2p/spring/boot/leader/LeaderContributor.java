@@ -47,7 +47,8 @@ final class LeaderContributor implements EndpointContributor {
                 .map(LeadersDescriptor.Led::of)
                 .orElseThrow(() -> P2pOperationException.notFound(
                         "unknown_election",
-                        "No present member takes part in the election '" + P2pOperationException.sanitize(name) + "'."));
+                        "No present member takes part in the election '" + P2pOperationException.sanitize(name)
+                                + "'."));
     }
 
     private Optional<Election> find(String name) {

@@ -78,7 +78,9 @@ final class LeaderOnlyExecutor implements Drainable {
         calls.add(call);
         try {
             boolean begins = finished == null || CurrentLeadership.isOf(method.election());
-            return begins && leadership.isHeld() ? CurrentLeadership.proceed(leadership, invocation) : method.skippedResult();
+            return begins && leadership.isHeld()
+                    ? CurrentLeadership.proceed(leadership, invocation)
+                    : method.skippedResult();
         } finally {
             call.end();
             calls.remove(call);

@@ -70,7 +70,8 @@ final class MapContributor implements EndpointContributor {
 
     private MapsDescriptor.Content content(String name) {
         if (maps.maps().stream().noneMatch(map -> map.name().equals(name))) {
-            throw absent(node, "unknown_map", "There is nothing in a map '" + P2pOperationException.sanitize(name) + "'.");
+            throw absent(
+                    node, "unknown_map", "There is nothing in a map '" + P2pOperationException.sanitize(name) + "'.");
         }
         // Keys as bytes: the node would index those of another format.
         Map<String, String> entries = new HashMap<>();

@@ -125,11 +125,13 @@ final class ExceptionFactory {
                     property.set(created, read(value, property.field().getGenericType()));
                 }
             }
-            if ((candidate.guessed() || candidate.sentCount() == 0) && !Objects.equals(created.getMessage(), envelope.message())) {
+            if ((candidate.guessed() || candidate.sentCount() == 0)
+                    && !Objects.equals(created.getMessage(), envelope.message())) {
                 return null;
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            logger.debug("{} cannot be created with {}", type.getName(), candidate.creator(), ConversionFailures.redact(e));
+            logger.debug(
+                    "{} cannot be created with {}", type.getName(), candidate.creator(), ConversionFailures.redact(e));
             return null;
         }
         if (created.getCause() == null) {

@@ -20,7 +20,8 @@ record Page(String text) {
 
     private static final Path SOURCES = Path.of("src/test/java/io/barrel/p2p/spring/boot/example");
     private static final Path DOCS = PROJECT.resolve("docs");
-    private static final List<String> BESIDE = List.of("README.md", "ARCHITECTURE.md", "SECURITY.md", "CONTRIBUTING.md", "CHANGELOG.md");
+    private static final List<String> BESIDE =
+            List.of("README.md", "ARCHITECTURE.md", "SECURITY.md", "CONTRIBUTING.md", "CHANGELOG.md");
     private static final Pattern CELL_END = Pattern.compile("(?<!\\\\)\\|");
 
     /** The page of that name below {@code docs}. */

@@ -65,7 +65,8 @@ public final class MemoryStore implements EntryStore {
             return false;
         }
         for (NodeOutput.Persist change : changes) {
-            Map<ByteString, ReplicaEntry> part = parts.computeIfAbsent(change.stateName(), key -> new LinkedHashMap<>());
+            Map<ByteString, ReplicaEntry> part =
+                    parts.computeIfAbsent(change.stateName(), key -> new LinkedHashMap<>());
             ReplicaEntry entry = change.entry();
             if (entry == null) {
                 part.remove(change.key());

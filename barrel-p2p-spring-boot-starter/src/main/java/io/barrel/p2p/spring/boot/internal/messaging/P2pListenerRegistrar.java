@@ -59,7 +59,9 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
             requireVoid(method);
             if (method.parameterTypes().equals(List.of(Lagged.class))) {
                 String topic = topic(method, annotation);
-                laggedByTopic.computeIfAbsent(topic, key -> new ArrayList<>()).add(method.bind(List.of(lagged -> lagged)));
+                laggedByTopic
+                        .computeIfAbsent(topic, key -> new ArrayList<>())
+                        .add(method.bind(List.of(lagged -> lagged)));
                 unmatchedLagged.put(method, topic);
             }
         });
@@ -69,7 +71,8 @@ public final class P2pListenerRegistrar extends MethodRegistrar<P2pListener> {
                 requireNoneOfLagged(method, types);
                 String topic = topic(method, annotation);
                 BeanMethod<Broadcast> bound = method.bind(arguments.of(method));
-                listeners.add(new Listener(topic, new ListenerMethod(bound, laggedByTopic.getOrDefault(topic, List.of()))));
+                listeners.add(
+                        new Listener(topic, new ListenerMethod(bound, laggedByTopic.getOrDefault(topic, List.of()))));
                 unmatchedLagged.values().removeIf(topic::equals);
             }
         });

@@ -50,7 +50,8 @@ final class AnnotatedBeans {
     /** Whether a method with {@code @Bean} returned null. */
     private boolean isNull(String bean) {
         Object singleton = beans.getSingleton(bean);
-        return singleton != null && singleton.getClass().getName().equals("org.springframework.beans.factory.support.NullBean");
+        return singleton != null
+                && singleton.getClass().getName().equals("org.springframework.beans.factory.support.NullBean");
     }
 
     /** The names of the beans with the annotation. */

@@ -38,7 +38,8 @@ final class JsonPayloadReader {
     JsonPayloadReader(JsonMapper mapper, Supplier<JsonMapper> lenient, JavaType type) {
         this.reader = tolerantReader(mapper, type);
         this.anyRootName = expectsRootNames(mapper) && (type.isPrimitive() || !type.isFinal());
-        this.lenient = type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> tolerantReader(lenient.get(), type));
+        this.lenient =
+                type.isPrimitive() ? () -> reader : SingletonSupplier.of(() -> tolerantReader(lenient.get(), type));
     }
 
     /**

@@ -29,8 +29,8 @@ public final class UniqueBean {
         } catch (BeansException e) {
             if (NestedExceptionUtils.getMostSpecificCause(e) instanceof NoUniqueBeanDefinitionException several) {
                 throw new InvalidMethodException(
-                        dependent + " needs a " + type(several) + ", and there are " + several.getNumberOfBeansFound() + ": "
-                                + names(several),
+                        dependent + " needs a " + type(several) + ", and there are " + several.getNumberOfBeansFound()
+                                + ": " + names(several),
                         "Put @Primary on one of them.",
                         e);
             }

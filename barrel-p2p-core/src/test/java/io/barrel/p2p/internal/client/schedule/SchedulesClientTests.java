@@ -1,12 +1,16 @@
-package io.barrel.p2p.internal.state.task;
+package io.barrel.p2p.internal.client.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.client.Claims;
-import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
+import io.barrel.p2p.internal.state.task.StubClaimPort;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.ScheduledJob;

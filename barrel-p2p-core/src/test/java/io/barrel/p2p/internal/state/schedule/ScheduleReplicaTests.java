@@ -1,4 +1,4 @@
-package io.barrel.p2p.internal.state.task;
+package io.barrel.p2p.internal.state.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
@@ -16,6 +15,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
@@ -23,7 +23,15 @@ import io.barrel.p2p.internal.state.claim.GroupScopes;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
 import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
-import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.RunOwner;
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskNotice;
+import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.JobRun;
@@ -98,7 +106,8 @@ class ScheduleReplicaTests {
             TickPlan plan = broken.contains(request.job())
                     ? null
                     : TickPlan.of(recurrence, JobOptions.DEFAULT, request.after(), request.now());
-            replica.handle(new StateInput.Execute(new ScheduleCommand.Planned(request.job(), request.after(), plan)), now);
+            replica.handle(
+                    new StateInput.Execute(new ScheduleCommand.Planned(request.job(), request.after(), plan)), now);
         }
     }
 
@@ -135,7 +144,10 @@ class ScheduleReplicaTests {
             RunResult result = i < 25 ? RunResult.DONE : RunResult.failed(new IllegalStateException("x".repeat(400)));
             now += 300;
             handle(new StateInput.Execute(new ScheduleCommand.Ended(
-                    run.name(), run.occurrence().scheduledFor(), run.occurrence().attempt(), result)));
+                    run.name(),
+                    run.occurrence().scheduledFor(),
+                    run.occurrence().attempt(),
+                    result)));
         }
         List<JobRun> runs = ScheduleCodec.runs(entry("a").runs());
         assertThat(runs)
@@ -230,7 +242,10 @@ class ScheduleReplicaTests {
         TaskNotice.Run first = Objects.requireNonNull(take(TaskNotice.Run.class), "a run");
         assertThat(take(TaskNotice.Run.class)).isNull();
         handle(new StateInput.Execute(new ScheduleCommand.Ended(
-                first.name(), first.occurrence().scheduledFor(), first.occurrence().attempt(), RunResult.DONE)));
+                first.name(),
+                first.occurrence().scheduledFor(),
+                first.occurrence().attempt(),
+                RunResult.DONE)));
         assertThat(take(TaskNotice.Run.class))
                 .isNotNull()
                 .extracting(TaskNotice.Run::name)

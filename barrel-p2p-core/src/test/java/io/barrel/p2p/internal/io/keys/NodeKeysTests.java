@@ -1,4 +1,4 @@
-package io.barrel.p2p.internal.protocol.handshake;
+package io.barrel.p2p.internal.io.keys;
 
 import static io.barrel.p2p.internal.io.disk.DirectoryAssertions.assertNothingIsOpenToOthers;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,8 +15,10 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
 import io.barrel.p2p.internal.io.disk.CrashingFileOperations;
 import io.barrel.p2p.internal.io.disk.FastTempDir;
-import io.barrel.p2p.internal.io.keys.NodeKeys;
-import io.barrel.p2p.internal.io.keys.RotationJournal;
+import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
+import io.barrel.p2p.internal.protocol.handshake.Pem;
+import io.barrel.p2p.internal.protocol.handshake.SuccessionChain;
+import io.barrel.p2p.internal.protocol.handshake.SuccessionLink;
 import io.barrel.p2p.security.NodeCertificate;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.security.RotationResult;

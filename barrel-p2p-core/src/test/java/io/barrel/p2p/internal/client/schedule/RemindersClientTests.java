@@ -1,13 +1,16 @@
-package io.barrel.p2p.internal.state.task;
+package io.barrel.p2p.internal.client.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.client.Claims;
-import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.StubClaimPort;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;

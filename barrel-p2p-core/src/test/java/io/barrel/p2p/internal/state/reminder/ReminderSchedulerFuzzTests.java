@@ -1,5 +1,4 @@
-package io.barrel.p2p.internal.state.task;
-
+package io.barrel.p2p.internal.state.reminder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,34 +7,37 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
-import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
-import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
-import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
-import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
-import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupScopes;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
-import io.barrel.p2p.internal.state.job.JobOperations;
-import io.barrel.p2p.internal.state.job.ScheduleCommand;
-import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.RunOwner;
+import io.barrel.p2p.internal.state.task.RunResult;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
+import io.barrel.p2p.internal.state.task.ScheduleEntry;
+import io.barrel.p2p.internal.state.task.TaskDefinition;
+import io.barrel.p2p.internal.state.task.TaskNotice;
+import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -46,31 +48,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Other nodes send arbitrary job entries, while members, seats and clocks change. */
-class ScheduleReplicaFuzzTests {
+/** Other nodes send arbitrary reminder entries, while members, seats and clocks change. */
+class ReminderSchedulerFuzzTests {
 
     private static final long EPOCH = 1_700_000_000_000L;
     private static final long INCARNATION = (EPOCH - 3_600_000) << 16;
     private static final NodeId SELF = NodeId.of("self@h");
     private static final List<NodeId> NODES = List.of(SELF, NodeId.of("x@h"), NodeId.of("y@h"));
-    private static final List<String> JOBS = List.of("a", "b", "c");
+    private static final List<String> NAMES = List.of("a", "b", "c", "d");
+    private static final List<String> TOPICS = List.of("s", "t");
     private static final int THREADS = 2;
     private static final Recurrence RECURRENCE = Recurrence.every(Duration.ofSeconds(10));
-    private static final TaskDefinition DECLARATION = new TaskDefinition(RECURRENCE.text(), Missed.ONCE, 0, 3);
 
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Set<String> held = new HashSet<>();
     private final Map<String, TaskNotice.Run> runs = new HashMap<>();
-    private final Map<String, ScheduleNotice.PlanRequested> planRequests = new HashMap<>();
-    private ReplicaMessage lastSent = FuzzedReplica.none();
+    private final Map<String, ReminderPlanRequest> planRequests = new HashMap<>();
     private long wall = EPOCH;
     private long now;
 
-    /** One object of the class gets every input: the state of one run is in another. */
     @FuzzTest
-    void onlyWhoHasTheSeatBeginsARunAndOneAtATime(FuzzedDataProvider data) {
-        new ScheduleReplicaFuzzTests().play(new FuzzedRandom(data));
+    void onlyWhoHasTheSeatCallsAHandlerAndOneAtATime(FuzzedDataProvider data) {
+        new ReminderSchedulerFuzzTests().play(new FuzzedRandom(data));
     }
 
     private void play(FuzzedRandom random) {
@@ -90,35 +90,34 @@ class ScheduleReplicaFuzzTests {
                 StandaloneReplica.ports(ports),
                 claims.view(),
                 new RecordingEffects<>(outputs::add)));
-        FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {
             long passes = random.nextInt(4) == 0 ? random.nextInt(120_000) : 0;
             now += passes;
             wall += random.nextInt(16) == 0 ? random.nextInt(200_000) - 100_000 : passes;
             claims.handle(new StateInput.WakeUp(), now);
-            replica.handle(input(random, hostile), now);
-            check(replica);
+            replica.handle(input(random), now);
+            check();
         }
     }
 
-    private StateInput input(FuzzedRandom random, FuzzedReplica hostile) {
-        String job = random.any(JOBS);
+    private StateInput input(FuzzedRandom random) {
+        String topic = random.any(TOPICS);
+        String name = random.any(NAMES);
+        String key = topic + "/" + name;
         NodeId peer = NODES.get(1 + random.nextInt(2));
-        return switch (random.nextInt(14)) {
-            case 0 ->
-                new StateInput.Execute(new ScheduleCommand.Declare(job, DECLARATION, random.nextInt(2) * 5_000L, 0));
+        return switch (random.nextInt(16)) {
+            case 0 -> new StateInput.Execute(new ReminderCommand.Handle(topic, 0));
             case 1 -> {
-                held.remove(job);
-                yield new StateInput.Execute(new ScheduleCommand.Withdraw(job));
+                if (random.nextInt(4) != 0) {
+                    yield lost(topic, name);
+                }
+                held.removeIf(seat -> seat.startsWith(topic));
+                yield new StateInput.Execute(new ReminderCommand.Quit(topic));
             }
-            case 2, 3 -> {
-                held.add(job);
-                yield new StateInput.Notified(new SeatNotice.Granted("job:" + job, 0, new Fence(1, SELF)));
-            }
-            case 4 -> {
-                held.remove(job);
+            case 2, 3, 4 -> {
+                held.add(seat(topic, name));
                 yield new StateInput.Notified(
-                        new SeatNotice.Lost("job:" + job, 0, new Fence(1, SELF), LossReason.OUTBID));
+                        new SeatNotice.Granted("reminder:" + topic, ReminderTopic.seat(name), new Fence(1, SELF)));
             }
             case 5 -> {
                 roster.put(peer, new MemberLiveness(INCARNATION + random.nextInt(3), random.nextBoolean(), false));
@@ -126,77 +125,81 @@ class ScheduleReplicaFuzzTests {
             }
             case 6 -> random.nextBoolean() ? new ReplicaInput.NeighborUp(peer) : new ReplicaInput.NeighborDown(peer);
             case 7 -> new ReplicaInput.TimerFired(random.any(FuzzedReplica.TIMERS));
-            case 8, 9 -> new ReplicaInput.Delta(peer, List.of(entry(random), entry(random)));
-            case 10 -> {
-                ScheduleNotice.PlanRequested request = planRequests.remove(job);
+            case 8 -> new ReplicaInput.Delta(peer, List.of(entry(random, topic, name)));
+            case 9 -> {
+                ReminderPlanRequest request = planRequests.remove(key);
                 yield request == null
                         ? new StateInput.WakeUp()
-                        : new StateInput.Execute(new ScheduleCommand.Planned(
-                                job,
+                        : new StateInput.Execute(new ReminderCommand.Planned(
+                                topic,
+                                name,
                                 request.after(),
                                 random.nextInt(4) == 0
                                         ? null
-                                        : TickPlan.of(
-                                                RECURRENCE, JobOptions.DEFAULT, request.after(), request.now())));
+                                        : TickPlan.of(RECURRENCE, JobOptions.DEFAULT, request.after(), request.now())));
             }
-            case 11 -> {
-                TaskNotice.Run run = runs.remove(job);
+            case 10, 11 -> {
+                TaskNotice.Run run = runs.remove(key);
                 RunResult result = random.any(
                         List.of(RunResult.DONE, RunResult.REQUEUED, new RunResult(RunResult.Kind.FAILED, "e")));
                 yield run == null
                         ? new StateInput.WakeUp()
-                        : new StateInput.Execute(new ScheduleCommand.Ended(
-                                job, run.occurrence().scheduledFor(), run.occurrence().attempt(), result));
+                        : new StateInput.Execute(new ReminderCommand.Ended(
+                                topic,
+                                name,
+                                run.occurrence().scheduledFor(),
+                                run.occurrence().attempt(),
+                                result));
             }
-            case 12 ->
-                random.any(List.of(
-                        new StateInput.WakeUp(),
-                        new StateInput.Execute(new ScheduleCommand.TurnOff(job, random.nextBoolean())),
-                        new StateInput.Execute(new ScheduleCommand.Operate(
-                                job, random.any(List.of(JobOperations.Operation.values()))))));
-            default ->
-                new ReplicaInput.Received(
-                        peer,
-                        DecoderContract.decoded(() -> hostile.message(lastSent))
-                                .flatMap(message -> message)
-                                .orElse(lastSent));
+            case 12 -> new StateInput.Execute(new ReminderCommand.Cancel(topic, name));
+            case 13 -> new StateInput.Execute(new ReminderCommand.FireNow(topic, name));
+            case 14 ->
+                new StateInput.Execute(new ReminderCommand.Set(
+                        topic,
+                        name,
+                        (random.nextBoolean()
+                                        ? Reminder.every(RECURRENCE)
+                                        : Reminder.in(Duration.ofMillis(random.nextInt(200_000))))
+                                .state(wall)));
+            default -> new StateInput.WakeUp();
         };
     }
 
-    private void check(ScheduleReplica replica) {
+    private StateInput lost(String topic, String name) {
+        held.remove(seat(topic, name));
+        return new StateInput.Notified(new SeatNotice.Lost(
+                "reminder:" + topic, ReminderTopic.seat(name), new Fence(1, SELF), LossReason.OUTBID));
+    }
+
+    private static String seat(String topic, String name) {
+        return topic + ReminderTopic.seat(name);
+    }
+
+    private void check() {
         for (ProtocolOutput output : List.copyOf(outputs)) {
-            if (output instanceof RecordingEffects.Send send) {
-                lastSent = send.message(ReplicaEnvelope.class).message();
-            } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
-                assertThat(broadcast.entries())
-                        .allSatisfy(entry ->
-                                assertThat(ScheduleCodec.decode(entry).writer()).isEqualTo(SELF));
-            } else if (output instanceof StateOutput.Notify notify) {
-                notified(notify, replica);
+            if (output instanceof StateOutput.Notify notify) {
+                if (notify.notice() instanceof ReminderPlanRequest request) {
+                    planRequests.put(request.topic() + "/" + request.name(), request);
+                } else if (notify.notice() instanceof TaskNotice.Run run) {
+                    assertThat(held).as("who has the seat").contains(seat(run.topic(), run.name()));
+                    assertThat(runs.put(run.topic() + "/" + run.name(), run))
+                            .as("a run at the same time")
+                            .isNull();
+                    assertThat(runs).hasSizeLessThanOrEqualTo(THREADS);
+                }
             }
         }
         outputs.clear();
     }
 
-    private void notified(StateOutput.Notify notify, ScheduleReplica replica) {
-        if (notify.notice() instanceof ScheduleNotice.PlanRequested request) {
-            planRequests.put(request.job(), request);
-        } else if (notify.notice() instanceof TaskNotice.Run run) {
-            assertThat(held).as("who has the seat runs it").contains(run.name());
-            assertThat(runs.put(run.name(), run)).as("a run at the same time").isNull();
-            assertThat(runs).hasSizeLessThanOrEqualTo(THREADS);
-            assertThat(replica.view().jobs()).containsKey(run.name());
-        }
-    }
-
-    private ReplicaEntry entry(FuzzedRandom random) {
+    private ReplicaEntry entry(FuzzedRandom random, String topic, String name) {
         long time = EPOCH + random.nextInt(400_000);
         RunOwner runner = new RunOwner(random.any(NODES), INCARNATION + random.nextInt(3), time);
         JobState state = new JobState(
-                random.nextBoolean() ? DECLARATION : new TaskDefinition("other", Missed.ALL, 1, 1),
+                new TaskDefinition(random.nextBoolean() ? "" : RECURRENCE.text(), Missed.ONCE, random.nextInt(2), 2),
                 time,
                 new OccurrenceState(
-                        EPOCH + random.nextInt(400_000),
+                        random.nextInt(3) == 0 ? 0 : EPOCH + random.nextInt(400_000),
                         EPOCH + random.nextInt(400_000),
                         random.nextInt(4),
                         random.nextInt(4),
@@ -207,12 +210,12 @@ class ScheduleReplicaFuzzTests {
                 null,
                 null);
         ScheduleEntry entry = new ScheduleEntry(
-                ScheduleCodec.JOBS,
-                random.any(JOBS),
+                topic,
+                name,
                 (EPOCH + random.nextInt(200_000)) << 16,
                 random.nextInt(5),
                 random.any(NODES),
-                time + random.nextInt(200_000),
+                random.nextBoolean() ? 0 : time + random.nextInt(200_000),
                 ByteString.EMPTY,
                 null);
         ReplicaEntry encoded = ScheduleCodec.encode(entry, state);
