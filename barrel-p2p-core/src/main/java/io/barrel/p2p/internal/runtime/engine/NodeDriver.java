@@ -469,6 +469,8 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             contacts.seek();
         } else if (output instanceof MembershipOutput.SeekUnknownContact || output instanceof SyncOutput.TryContacts) {
             contacts.seekUnknownContact(output instanceof SyncOutput.TryContacts);
+        } else if (output instanceof RosterOutput.Probe probe) {
+            probes.probe(probe.peer(), probe.keepLink());
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
             localIncarnation.adopt(incarnation);
