@@ -17,7 +17,7 @@ class FlagsTests {
 
     private static final NodeId HERE = NodeId.of("here@a");
 
-    private final NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(FlagsTests.class));
+    private final NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(FlagsTests.class), Optional::empty);
     private final List<NodeEvent> heard = new ArrayList<>();
     private final FlagConfig one = FlagConfig.builder().maxRaised(1).build();
     private final OnePartNode node = new OnePartNode(HERE, one, event -> {});

@@ -225,7 +225,7 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
                 () -> Optional.of(this),
                 claims,
                 jobs::execute,
-                new NotRunning(LoggerFactory.getLogger(BlockingJobNodes.class)),
+                new NotRunning(LoggerFactory.getLogger(BlockingJobNodes.class), Optional::empty),
                 entry -> CompletableFuture.completedFuture(null));
         private final MeterRegistry meters = new SimpleMeterRegistry();
         private final IdentityHashMap<StateCommand, CompletableFuture<CommandResult>> open = new IdentityHashMap<>();

@@ -11,7 +11,6 @@ import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport.Subject;
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.protocol.replica.MapCommand;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.service.ServiceCommand;
 import io.barrel.p2p.roster.Member;
@@ -97,7 +96,7 @@ class ClockSimTests {
             cluster.protocols()
                     .inject(
                             node,
-                            new NodeInput.Execute(new MapCommand(
+                            new NodeInput.Execute(new SimLwwMap.Write(
                                     MAP,
                                     ByteString.copyFromUtf8(what + node),
                                     ByteString.copyFromUtf8(what + " of " + node))));

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 /** An application with maps and reminders. It uses the clients of production, and records what they acknowledge. */
 final class DeployedApplication extends SimApplication {
 
-    private static final NotRunning NOT_RUNNING = new NotRunning(LoggerFactory.getLogger(DeployedApplication.class));
+    private static final NotRunning NOT_RUNNING =
+            new NotRunning(LoggerFactory.getLogger(DeployedApplication.class), Optional::empty);
 
     private final SimProtocols protocols;
     private final AcknowledgedHistory record;

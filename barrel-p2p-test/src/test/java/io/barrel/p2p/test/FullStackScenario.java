@@ -1,7 +1,6 @@
 package io.barrel.p2p.test;
 
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.protocol.replica.MapCommand;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.service.ServiceCommand;
 import io.barrel.p2p.internal.state.service.ServiceView;
@@ -112,7 +111,8 @@ class FullStackScenario extends FaultScenario {
                 .protocols()
                 .inject(
                         node,
-                        new NodeInput.Execute(new MapCommand(MAP, ByteString.copyFromUtf8("key-" + key), written)));
+                        new NodeInput.Execute(
+                                new SimLwwMap.Write(MAP, ByteString.copyFromUtf8("key-" + key), written)));
     }
 
     private void offer(int node, String service) {

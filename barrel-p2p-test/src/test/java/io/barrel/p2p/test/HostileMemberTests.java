@@ -179,10 +179,10 @@ class HostileMemberTests {
 
     @Test
     void broadcastInTheNameOfItsReceiverOrAnotherPublisherIsRefused() {
-        GossipMessage forged =
-                new GossipMessage.Push(new MessageId(1, 2), "topic", BYSTANDER_NAME, 0, ByteBuffer.allocate(1));
+        GossipMessage forged = new GossipMessage.Push(
+                new MessageId(1, 2), "topic", BYSTANDER_NAME, 0, ByteBuffer.allocate(1), Map.of());
         GossipMessage own =
-                new GossipMessage.Push(new MessageId(3, 4), "topic", VICTIM_NAME, 3, ByteBuffer.allocate(1));
+                new GossipMessage.Push(new MessageId(3, 4), "topic", VICTIM_NAME, 3, ByteBuffer.allocate(1), Map.of());
         receive(forged);
         receive(own);
         cluster.settle(Duration.ofSeconds(1));
@@ -247,7 +247,7 @@ class HostileMemberTests {
     }
 
     private void publish(RosterBroadcast broadcast) {
-        cluster.protocols().inject(LIAR, new NodeInput.Publish(TOPIC, RosterCodec.encode(broadcast)));
+        cluster.protocols().inject(LIAR, new NodeInput.Publish(TOPIC, RosterCodec.encode(broadcast), Map.of()));
     }
 
     private ReplicaEntry entry(NodeId node, long incarnation, int refutation, int rank, @Nullable NodeId accuser) {

@@ -11,7 +11,6 @@ import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipFrame;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
-import io.barrel.p2p.internal.protocol.replica.MapCommand;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.Peer;
@@ -20,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +39,7 @@ class MapSimTests {
         cluster.protocols()
                 .inject(
                         node,
-                        new NodeInput.Execute(new MapCommand(
+                        new NodeInput.Execute(new SimLwwMap.Write(
                                 MAP,
                                 ByteString.copyFromUtf8(key),
                                 value == null ? null : ByteString.copyFromUtf8(value))));
@@ -109,7 +109,8 @@ class MapSimTests {
                 "barrel_p2p:map:" + MAP,
                 liar.node(),
                 0,
-                ByteBuffer.wrap("junk".getBytes(StandardCharsets.UTF_8)));
+                ByteBuffer.wrap("junk".getBytes(StandardCharsets.UTF_8)),
+                Map.of());
         cluster.protocols().inject(4, new NodeInput.Received(liar, new GossipFrame(0, junk)));
         assertThat(refused).isNotEmpty().allSatisfy(what -> {
             assertThat(what.refusal()).isEqualTo(Refusal.MALFORMED);

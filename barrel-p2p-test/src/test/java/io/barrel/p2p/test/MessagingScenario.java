@@ -49,7 +49,7 @@ final class MessagingScenario extends FullStackScenario {
     private String send(int from, int to, String address, boolean request) {
         String text = "life " + cluster().protocols().incarnation(from) + " of n" + from + " number " + ++sent;
         ByteBuffer payload = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-        OutboundCall call = new OutboundCall(name(to), address, payload, Map.of(), request, TIMEOUT);
+        OutboundCall call = new OutboundCall(name(to), address, payload, Map.of(), request, TIMEOUT, null);
         messages.sent(from, call, text);
         cluster().protocols().send(from, call);
         return text;

@@ -186,7 +186,7 @@ public final class ReminderWorkload implements SimProtocols.Listener {
                     () -> Optional.of(this),
                     claims,
                     this::work,
-                    new NotRunning(LoggerFactory.getLogger(ReminderWorkload.class)),
+                    new NotRunning(LoggerFactory.getLogger(ReminderWorkload.class), Optional::empty),
                     entry -> CompletableFuture.completedFuture(null));
         }
 

@@ -271,7 +271,8 @@ class ServiceSimTests {
                 "barrel_p2p:services",
                 from.node(),
                 0,
-                ReplicaCodec.encodeEntries(List.of(entry)));
+                ReplicaCodec.encodeEntries(List.of(entry)),
+                Map.of());
         cluster.protocols().inject(to, new NodeInput.Received(from, new GossipFrame(0, push)));
     }
 }

@@ -39,6 +39,7 @@ final class SimMachines {
                     config,
                     node.random(),
                     proximity(node),
+                    banned -> false,
                     outputs.effects(node).nested(output -> outputs.apply(node, output))));
         } else {
             bootFullStack(node, settings);

@@ -19,7 +19,7 @@ record SimMaps(SimCluster cluster, int node) implements StateGateway {
     /** A map of text. */
     static ReplicatedMap<String, String> map(SimCluster cluster, int node, String name) {
         SimMaps port = new SimMaps(cluster, node);
-        NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(SimMaps.class));
+        NotRunning notRunning = new NotRunning(LoggerFactory.getLogger(SimMaps.class), Optional::empty);
         return new MapsClient(() -> Optional.of(port), Runnable::run, notRunning)
                 .map(name, MapFormat.TEXT, MapFormat.TEXT);
     }

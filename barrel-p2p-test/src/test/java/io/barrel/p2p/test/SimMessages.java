@@ -92,6 +92,6 @@ final class SimMessages {
             }
         }
         delivery.end();
-        network.input(node, new ExchangeInput.HandlerReturned(delivery));
+        network.input(node, new ExchangeInput.HandlerReturned(delivery, null));
     }
 }

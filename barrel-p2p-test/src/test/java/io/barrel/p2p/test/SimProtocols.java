@@ -14,7 +14,6 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipOutput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
 import io.barrel.p2p.internal.protocol.replica.LwwMap;
-import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
@@ -32,6 +31,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -129,7 +129,8 @@ public final class SimProtocols {
     public void publish(int node, String topic, byte[] payload) {
         SimNode publisher = network.node(node);
         network.dispatch(
-                publisher, () -> network.input(publisher, new NodeInput.Publish(topic, ByteBuffer.wrap(payload))));
+                publisher,
+                () -> network.input(publisher, new NodeInput.Publish(topic, ByteBuffer.wrap(payload), Map.of())));
     }
 
     /** Replaces the listener for the results of messages. */
@@ -255,7 +256,7 @@ public final class SimProtocols {
 
     /** A replicated map, as a node knows it. */
     public LwwMap map(int node, String name) {
-        return machine(node).state(LwwMapState.PREFIX + name, LwwMapState.class).map();
+        return machine(node).state(SimLwwMap.nameOf(name), SimLwwMap.class).map();
     }
 
     /** The machines of a node that is up. */

@@ -68,7 +68,7 @@ public record SimSettings(
                 MessagingConfig.DEFAULT,
                 RelayConfig.DEFAULT,
                 withRoster,
-                maps,
+                maps.stream().map(SimLwwMap::factory).toList(),
                 idleMillis / 4,
                 idleMillis,
                 MAX_CLOCK_DIFFERENCE,

@@ -77,13 +77,7 @@ public sealed interface NodeInput extends ProtocolInput {
      * @param payload must not be changed after this call
      * @param context what listeners get in addition to the payload
      */
-    record Publish(String topic, ByteBuffer payload, Map<String, String> context) implements NodeInput {
-
-        /** Without context. */
-        public Publish(String topic, ByteBuffer payload) {
-            this(topic, payload, Map.of());
-        }
-    }
+    record Publish(String topic, ByteBuffer payload, Map<String, String> context) implements NodeInput {}
 
     /**
      * Commands for the replicated states of this node. Each leads to one {@link StateOutput.CommandCompleted}, before the call

@@ -1,6 +1,12 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
+import io.barrel.p2p.internal.protocol.replica.ReplicatedState;
+import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.swim.RosterSelf;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.messaging.MessagingConfig;
@@ -11,6 +17,8 @@ import io.barrel.p2p.roster.RosterConfig;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param messaging parameters of messages
  * @param relay bounds of relaying
  * @param withRoster whether it takes part in the roster; false only in experiments that need nothing but broadcasts
- * @param maps names of the replicated maps it holds, 1 to 40 ASCII characters each
+ * @param extraStates further replicated states; none outside of tests
  * @param keepAliveMillis how often a keep-alive is sent over a watched link that is silent
  * @param idleMillis silence after which a watched link is lost
  * @param maxClockDifferenceMillis by how much the clocks of two nodes may differ before something is refused
@@ -44,12 +52,24 @@ public record NodeSettings(
         MessagingConfig messaging,
         RelayConfig relay,
         boolean withRoster,
-        List<String> maps,
+        List<StateFactory> extraStates,
         long keepAliveMillis,
         long idleMillis,
         long maxClockDifferenceMillis,
         List<PartConfig> stateConfigs,
         @Nullable String version) {
+
+    /** Creates a replicated state in addition to those that every node has. */
+    @FunctionalInterface
+    public interface StateFactory {
+
+        /** Creates the state; {@code effects} gives those of a state by its name. */
+        ReplicatedState create(
+                NodeSettings settings,
+                HybridClock clock,
+                RandomGenerator random,
+                Function<String, Effects<ReplicaEnvelope, ReplicaTimer, StateOutput>> effects);
+    }
 
     /** The options of that type, or the defaults if there are none. */
     public <C extends PartConfig> C options(Class<C> type, C defaults) {

@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
-import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
@@ -140,14 +139,8 @@ final class ReplicatedStates {
             add(new MapsReplica(settings.replica(), ofData, sync, outputsOf(MapsReplica.NAME)));
             add(new EvictionReplica(settings.replica(), scope, of, outputsOf(EvictionReplica.NAME)));
         }
-        for (String map : settings.maps()) {
-            add(new LwwMapState(
-                    map,
-                    settings.replica(),
-                    self,
-                    time.hybridClock(),
-                    ports.random(),
-                    outputsOf(LwwMapState.PREFIX + map)));
+        for (NodeSettings.StateFactory extra : settings.extraStates()) {
+            add(extra.create(settings, time.hybridClock(), ports.random(), this::outputsOf));
         }
     }
 

@@ -24,7 +24,7 @@ class MessagingClientTests {
             Optional::<MessagingPort>empty,
             MessagingConfig.DEFAULT,
             new HandlerRegistry(),
-            new NotRunning(LoggerFactory.getLogger(MessagingClientTests.class)));
+            new NotRunning(LoggerFactory.getLogger(MessagingClientTests.class), Optional::empty));
 
     private static Throwable failure(CompletionStage<?> stage) {
         CompletableFuture<Throwable> failure = new CompletableFuture<>();

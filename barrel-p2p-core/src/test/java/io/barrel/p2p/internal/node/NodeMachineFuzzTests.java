@@ -128,7 +128,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
                                 ? new NodeInput.Execute(new ServiceCommand.Offer("s", Map.of()))
                                 : new NodeInput.Execute(new ServiceCommand.Withdraw("s")));
             case 6, 7 -> timer(random);
-            case 8 -> Optional.of(new NodeInput.Publish("t", ByteBuffer.wrap(random.bytes(9))));
+            case 8 -> Optional.of(new NodeInput.Publish("t", ByteBuffer.wrap(random.bytes(9)), Map.of()));
             case 9 ->
                 Optional.of(new ExchangeInput.Submit(new OutboundCall(
                         random.nextInt(4) == 0 ? SELF.node() : peer.node(),
@@ -136,7 +136,8 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
                         ByteBuffer.wrap(random.bytes(9)),
                         Map.of(),
                         random.nextBoolean(),
-                        1_000)));
+                        1_000,
+                        null)));
             default ->
                 DecoderContract.decoded(() -> NodeFrames.decode(asReceived(frame(random, peer))))
                         .flatMap(message -> message)
@@ -250,7 +251,8 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
             default -> ReplicaCodec.encodeEntries(List.of(entry(random), entry(random)));
         };
         String topic = random.nextInt(8) == 0 ? "t" : random.any(REPLICAS);
-        return new GossipMessage.Push(new MessageId(1, random.nextInt()), topic, origin, random.nextInt(4), payload);
+        return new GossipMessage.Push(
+                new MessageId(1, random.nextInt()), topic, origin, random.nextInt(4), payload, Map.of());
     }
 
     /** Like an entry of the roster, of the services or of the map: a key of theirs, and a version as long as theirs. */

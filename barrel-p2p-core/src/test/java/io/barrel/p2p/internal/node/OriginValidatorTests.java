@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class OriginValidatorTests {
     }
 
     private static GossipMessage.Push push(NodeId origin, int round) {
-        return new GossipMessage.Push(new MessageId(1, 2), "news", origin, round, ByteBuffer.allocate(1));
+        return new GossipMessage.Push(new MessageId(1, 2), "news", origin, round, ByteBuffer.allocate(1), Map.of());
     }
 
     private List<Refusal> refusals() {
@@ -124,7 +125,9 @@ class OriginValidatorTests {
                 .id();
 
         origins.receive(
-                PEER, new GossipMessage.Push(id, "news", SELF, 1, ByteBuffer.allocate(1)), BEGIN + 2 * KEPT.toMillis());
+                PEER,
+                new GossipMessage.Push(id, "news", SELF, 1, ByteBuffer.allocate(1), Map.of()),
+                BEGIN + 2 * KEPT.toMillis());
 
         assertThat(outputs).isEmpty();
         assertThat(gossip.duplicates()).isOne();

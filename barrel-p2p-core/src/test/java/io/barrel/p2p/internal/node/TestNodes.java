@@ -4,6 +4,7 @@ import io.barrel.p2p.gossip.GossipConfig;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.LwwMapState;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.messaging.MessagingConfig;
@@ -106,7 +107,8 @@ final class TestNodes {
                 MessagingConfig.DEFAULT,
                 RelayConfig.DEFAULT,
                 true,
-                List.of(MAP),
+                List.of((settings, clock, random, effects) -> new LwwMapState(
+                        MAP, settings.replica(), SELF.node(), clock, random, effects.apply(LwwMapState.PREFIX + MAP))),
                 375,
                 1_500,
                 30_000,

@@ -6,10 +6,10 @@ import static io.barrel.p2p.test.NodeSelector.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.node.NodeInput;
-import io.barrel.p2p.internal.protocol.replica.MapCommand;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.test.SimCluster;
+import io.barrel.p2p.test.SimLwwMap;
 import io.barrel.p2p.test.SimProtocols;
 import io.barrel.p2p.test.SimProtocols.Kind;
 import io.barrel.p2p.test.SimSettings;
@@ -121,8 +121,8 @@ class PartitionEvidenceTests {
     private static void write(SimProtocols protocols, int index, int key, String value) {
         protocols.inject(
                 index,
-                new NodeInput.Execute(
-                        new MapCommand(MAP, ByteString.copyFromUtf8("key-" + key), ByteString.copyFromUtf8(value))));
+                new NodeInput.Execute(new SimLwwMap.Write(
+                        MAP, ByteString.copyFromUtf8("key-" + key), ByteString.copyFromUtf8(value))));
     }
 
     private static Set<Long> maps(SimCluster cluster) {

@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
 import io.barrel.p2p.internal.protocol.plumtree.MessageId;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -35,7 +36,7 @@ public class GossipCodecBenchmark {
 
     private final GossipFrame broadcast = new GossipFrame(
             0x1122_3344_5566_7788L,
-            new Push(id(1), "orders", NodeId.of("orders@host-1"), 3, ByteBuffer.allocate(PAYLOAD)));
+            new Push(id(1), "orders", NodeId.of("orders@host-1"), 3, ByteBuffer.allocate(PAYLOAD), Map.of()));
     private final GossipFrame announcements = new GossipFrame(
             0x1122_3344_5566_7788L,
             new IHave(IntStream.range(0, ANNOUNCEMENTS)

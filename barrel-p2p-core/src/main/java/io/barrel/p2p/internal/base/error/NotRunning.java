@@ -18,11 +18,6 @@ public final class NotRunning {
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
-    /** For a node that logs to that logger. */
-    public NotRunning(Logger log) {
-        this(log, Optional::empty);
-    }
-
     /**
      * For a node that logs to that logger.
      *

@@ -54,13 +54,6 @@ public final class DiscoveryChain {
         this.backends = backends.stream().map(SerializedBackend::new).toList();
     }
 
-    /** As {@link #contacts(Consumer)}, all at once. */
-    public List<Contact> contacts() {
-        List<Contact> contacts = new ArrayList<>();
-        contacts(contacts::add);
-        return contacts;
-    }
-
     /**
      * The contacts of all backends in their order, those behind DNS names last; each once, at most {@link #MAX_CONTACTS}. The
      * same address under two names, or with and without a name, is two contacts: the name may be out of date.

@@ -65,10 +65,6 @@ public final class NodeKeys implements KeyRotation {
         return open(keyDir, certDir, source, naming, clock, random, new SecureFiles());
     }
 
-    public static NodeKeys open(Path keyDir, Path certDir, NodeId node, Clock clock, SecureRandom random) {
-        return open(keyDir, certDir, node, clock, random, new SecureFiles());
-    }
-
     public static NodeKeys open(
             Path keyDir, Path certDir, NodeId node, Clock clock, SecureRandom random, SecureFiles files) {
         return open(keyDir, certDir, null, identity -> node, clock, random, files);

@@ -26,9 +26,4 @@ public record PinChange(
     public PinChange {
         predecessors = List.copyOf(predecessors);
     }
-
-    /** Trust on first use, without a succession. */
-    public static PinChange firstUse(NodeId node, PublicKey publicKey) {
-        return new PinChange(node, publicKey, null, List.of(), null);
-    }
 }

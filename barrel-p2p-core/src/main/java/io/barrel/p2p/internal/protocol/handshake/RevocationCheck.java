@@ -6,19 +6,6 @@ import io.barrel.p2p.wire.NodeId;
 /** Which nodes and keys are revoked. Safe for use by any thread; never blocks. */
 public interface RevocationCheck {
 
-    /** Nothing is revoked. */
-    RevocationCheck NONE = new RevocationCheck() {
-        @Override
-        public boolean isNodeRevoked(NodeId node) {
-            return false;
-        }
-
-        @Override
-        public boolean isKeyRevoked(PublicKey key) {
-            return false;
-        }
-    };
-
     /** Whether that name is revoked, whatever key it presents. */
     boolean isNodeRevoked(NodeId node);
 

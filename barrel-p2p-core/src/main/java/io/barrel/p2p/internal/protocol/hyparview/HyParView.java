@@ -55,22 +55,9 @@ public final class HyParView {
      * @param config the parameters
      * @param random the only source of randomness
      * @param proximity how far linked peers are
-     * @param effects through which it acts
-     */
-    public HyParView(
-            Peer self,
-            HyParViewConfig config,
-            RandomGenerator random,
-            Proximity proximity,
-            Effects<MembershipMessage, MembershipTimer, MembershipOutput> effects) {
-        this(self, config, random, proximity, node -> false, effects);
-    }
-
-    /**
-     * Creates a machine that avoids some nodes. The other parameters are as above.
-     *
      * @param banned nodes that it never dials and never takes into a view; if one is barred while it is in a view, the
      *     machine must get a {@link MembershipInput.LinkLost}
+     * @param effects through which it acts
      */
     public HyParView(
             Peer self,

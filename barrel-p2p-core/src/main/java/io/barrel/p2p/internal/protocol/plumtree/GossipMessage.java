@@ -20,11 +20,6 @@ public sealed interface GossipMessage {
             context = Map.copyOf(context);
         }
 
-        /** A broadcast without context. */
-        public Push(MessageId id, String topic, NodeId origin, int round, ByteBuffer payload) {
-            this(id, topic, origin, round, payload, Map.of());
-        }
-
         /** A copy that has made that many hops. */
         Push after(int hops) {
             return new Push(id, topic, origin, hops, payload, context);

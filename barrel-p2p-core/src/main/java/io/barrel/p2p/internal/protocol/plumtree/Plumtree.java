@@ -151,7 +151,7 @@ public final class Plumtree {
             duplicates++;
             if (mayPrune && tree.contains(from)) {
                 tree.makeLazy(from);
-                send(from, new Prune());
+                effects.send(from, new Prune());
             }
             return;
         }
@@ -194,7 +194,7 @@ public final class Plumtree {
                 continue;
             }
             if (tree.isEager(peer) && !congested.test(peer)) {
-                send(peer, push);
+                effects.send(peer, push);
             } else {
                 announcements.add(peer, new Announcement(push.id(), push.round()));
             }
@@ -208,7 +208,7 @@ public final class Plumtree {
         if (seen.contains(announcement.id())) {
             optimize(from, announcement, now);
         } else if (missing.onAnnounced(announcement, from)) {
-            schedule(
+            effects.schedule(
                     new GossipTimer.Missing(announcement.id()),
                     config.graftTimeout().toMillis());
         }
@@ -234,9 +234,9 @@ public final class Plumtree {
     /** Makes the edge to one peer eager and that to another lazy. */
     private void swap(NodeId longer, NodeId shorter) {
         tree.makeEager(shorter);
-        send(shorter, new Graft(List.of()));
+        effects.send(shorter, new Graft(List.of()));
         if (tree.makeLazy(longer)) {
-            send(longer, new Prune());
+            effects.send(longer, new Prune());
         }
     }
 
@@ -247,7 +247,7 @@ public final class Plumtree {
             if (cached != null && congested.test(from)) {
                 announcements.add(from, new Announcement(id, cached.push().round()));
             } else if (cached != null && cached.tryResend(from)) {
-                send(from, cached.push());
+                effects.send(from, cached.push());
             }
         }
     }
@@ -272,8 +272,9 @@ public final class Plumtree {
         NodeId announcer = missing.nextAnnouncer(id);
         if (announcer != null) {
             tree.makeEager(announcer);
-            send(announcer, new Graft(List.of(id)));
-            schedule(new GossipTimer.Missing(id), config.nextGraftTimeout().toMillis());
+            effects.send(announcer, new Graft(List.of(id)));
+            effects.schedule(
+                    new GossipTimer.Missing(id), config.nextGraftTimeout().toMillis());
         }
     }
 
@@ -289,7 +290,7 @@ public final class Plumtree {
             if (push.topic().equals(topic)
                     && push.origin().equals(self) == local
                     && !push.origin().equals(peer)) {
-                send(peer, push);
+                effects.send(peer, push);
             }
         }
     }
@@ -297,16 +298,8 @@ public final class Plumtree {
     private void sweepLater() {
         if (!sweeping && !seen.isEmpty()) {
             sweeping = true;
-            schedule(new GossipTimer.Sweep(), SWEEP_MILLIS);
+            effects.schedule(new GossipTimer.Sweep(), SWEEP_MILLIS);
         }
-    }
-
-    private void schedule(GossipTimer timer, long delayMillis) {
-        effects.schedule(timer, delayMillis);
-    }
-
-    private void send(NodeId to, GossipMessage message) {
-        effects.send(to, message);
     }
 
     /** The current tree and cache. */

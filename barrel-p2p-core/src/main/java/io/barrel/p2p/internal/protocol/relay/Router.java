@@ -130,7 +130,7 @@ final class Router {
         searches.put(target, search);
         schedule(RouterTimer.EXPIRE, SEARCH_TIMEOUT_MILLIS);
         for (NodeId neighbor : asked) {
-            send(neighbor, new RelayMessage.Request(search.id, target, TTL, List.of(self)));
+            effects.send(neighbor, new RelayMessage.Request(search.id, target, TTL, List.of(self)));
         }
     }
 
@@ -201,7 +201,7 @@ final class Router {
         }
         List<NodeId> visited = new ArrayList<>(request.visited());
         visited.add(self);
-        send(next.get(0), new RelayMessage.Request(request.id(), request.target(), request.ttl() - 1, visited));
+        effects.send(next.get(0), new RelayMessage.Request(request.id(), request.target(), request.ttl() - 1, visited));
     }
 
     private void sendReply(NodeId from, RelayMessage.Request request, boolean found) {
@@ -211,7 +211,7 @@ final class Router {
         if (fits) {
             path.add(request.target());
         }
-        send(from, new RelayMessage.Reply(request.id(), fits, path));
+        effects.send(from, new RelayMessage.Reply(request.id(), fits, path));
     }
 
     private void onReply(NodeId from, RelayMessage.Reply reply) {
@@ -222,7 +222,7 @@ final class Router {
             throw new MalformedInputException(from + " answers a request that this node did not pass on");
         }
         if (position > 0) {
-            send(reply.path().get(position - 1), reply);
+            effects.send(reply.path().get(position - 1), reply);
             return;
         }
         if (reply.found()) {
@@ -283,9 +283,5 @@ final class Router {
         if (scheduled.add(timer)) {
             effects.schedule(timer, delayMillis);
         }
-    }
-
-    private void send(NodeId to, RelayMessage message) {
-        effects.send(to, message);
     }
 }

@@ -47,13 +47,7 @@ public sealed interface ExchangeInput extends ProtocolInput {
      *
      * @param response its reply or failure, if there is one already: what is sent then also says that the message is finished
      */
-    record HandlerReturned(Delivery delivery, @Nullable ExchangeInput response) implements ExchangeInput {
-
-        /** Without an answer. */
-        public HandlerReturned(Delivery delivery) {
-            this(delivery, null);
-        }
-    }
+    record HandlerReturned(Delivery delivery, @Nullable ExchangeInput response) implements ExchangeInput {}
 
     /** The handler of a request replied. The payload is not changed any more. */
     record Replied(Delivery delivery, ByteBuffer payload) implements ExchangeInput {}

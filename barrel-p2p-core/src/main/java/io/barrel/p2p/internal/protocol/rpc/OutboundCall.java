@@ -50,22 +50,6 @@ public class OutboundCall {
      *
      * @param payload must not be changed any more, or not before {@link #copyPayload}
      * @param timeoutMillis how long to wait for its arrival, or for its reply
-     */
-    public OutboundCall(
-            NodeId to,
-            String address,
-            ByteBuffer payload,
-            Map<String, String> context,
-            boolean wantsReply,
-            long timeoutMillis) {
-        this(to, address, payload, context, wantsReply, timeoutMillis, null);
-    }
-
-    /**
-     * A message that a handler sends.
-     *
-     * @param payload must not be changed any more, or not before {@link #copyPayload}
-     * @param timeoutMillis how long to wait for its arrival, or for its reply
      * @param parent the message that the handler handles; null if no handler sends this one
      */
     public OutboundCall(

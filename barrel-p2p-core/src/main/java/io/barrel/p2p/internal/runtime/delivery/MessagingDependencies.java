@@ -13,15 +13,13 @@ import java.util.concurrent.ExecutorService;
  * @param handlers the handlers of the application
  * @param executor runs handlers
  * @param nestedExecutor runs the handlers of nested requests while the regular handler threads are blocked
- * @param completions completes futures, and runs the stages that depend on them
  */
 public record MessagingDependencies(
         MessagingConfig config,
         NodeMemory memory,
         HandlerRegistry handlers,
         ExecutorService executor,
-        ExecutorService nestedExecutor,
-        ExecutorService completions) {
+        ExecutorService nestedExecutor) {
 
     /** Maximum number of nested requests that are handled on extra threads at the same time. */
     public static final int MAX_NESTED = 256;

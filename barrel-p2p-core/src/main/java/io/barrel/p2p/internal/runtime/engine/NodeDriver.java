@@ -171,12 +171,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         this.relayed = new RelayedLinks(links);
         this.messages = new ApplicationMessages(
                 new MessagingDependencies(
-                        context.config.messaging(),
-                        memory,
-                        handlers,
-                        threads.handlers,
-                        threads.nestedHandlers,
-                        threads.replies),
+                        context.config.messaging(), memory, handlers, threads.handlers, threads.nestedHandlers),
                 requests,
                 feed::feed,
                 context.shared.statistics.requests(),

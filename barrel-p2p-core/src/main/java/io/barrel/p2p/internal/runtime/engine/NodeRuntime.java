@@ -28,11 +28,6 @@ public interface NodeRuntime {
      */
     BoundTransport bind(TransportConfig config);
 
-    /** An executor for the node's own work, on threads of this runtime. */
-    default ExecutorService executor(String name, int threads, int capacity) {
-        return executor(name, threads, capacity, null);
-    }
-
     /**
      * An executor that begins tasks in their order. It refuses tasks beyond its capacity, and all tasks after its shutdown,
      * with a {@link java.util.concurrent.RejectedExecutionException}.

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupScopes {
 
-    /** All groups are cluster-wide. */
-    public static final GroupScopes NONE = new GroupScopes(Scope.NONE, group -> true);
-
     private static final String PREFIX = "scope:";
     private static final int PREFIX_LENGTH = PREFIX.length() + ScopeCodec.TAG_LENGTH + 1;
 

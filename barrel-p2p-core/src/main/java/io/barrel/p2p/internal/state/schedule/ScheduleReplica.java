@@ -165,11 +165,6 @@ public final class ScheduleReplica implements DurableState {
         return reminders.view();
     }
 
-    /** Equal on nodes that have the same entries. */
-    public long digest() {
-        return replica.digest();
-    }
-
     @Override
     public void handle(StateInput input, long when) {
         now = when;

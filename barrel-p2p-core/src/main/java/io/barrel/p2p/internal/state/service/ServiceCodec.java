@@ -3,7 +3,6 @@ package io.barrel.p2p.internal.state.service;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.proto.ServiceProto;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
-import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.service.ServiceRegistry;
@@ -15,11 +14,6 @@ import java.util.TreeMap;
 final class ServiceCodec {
 
     private ServiceCodec() {}
-
-    static ReplicaEntry encode(ServiceEntry entry) {
-        ByteString value = entry.offered() ? value(entry.metadata(), entry.since()) : null;
-        return new OwnedEntry(entry.service(), entry.node(), entry.incarnation(), entry.timestamp(), value).encode();
-    }
 
     /** The value of the entry of a service that is offered. */
     static ByteString value(Map<String, String> metadata, long since) {
@@ -35,11 +29,6 @@ final class ServiceCodec {
      *
      * @throws MalformedInputException if the entry is not a service, or a bound is exceeded
      */
-    static ServiceEntry decode(ReplicaEntry entry) {
-        return read(OwnedEntry.decode(entry));
-    }
-
-    /** As {@link #decode}. */
     static ServiceEntry read(OwnedEntry entry) {
         if (!ServiceNames.isName(entry.name())) {
             throw new MalformedInputException("this is not a name of a service");

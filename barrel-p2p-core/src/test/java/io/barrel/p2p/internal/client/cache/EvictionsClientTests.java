@@ -49,7 +49,7 @@ class EvictionsClientTests {
                 () -> Optional.of(node),
                 stub(Messaging.class, unused),
                 stub(Roster.class, unused),
-                new NotRunning(LoggerFactory.getLogger(getClass())),
+                new NotRunning(LoggerFactory.getLogger(getClass()), Optional::empty),
                 () -> 0);
 
         assertThat(client.evict("a", KeyHash.of("1"))).isCompletedExceptionally();

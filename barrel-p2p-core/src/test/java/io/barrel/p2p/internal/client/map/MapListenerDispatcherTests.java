@@ -47,7 +47,8 @@ class MapListenerDispatcherTests {
     }
 
     private MapListenerDispatcher<String, String> listening(Executor executor) {
-        MapsClient maps = new MapsClient(() -> node, executor, new NotRunning(LoggerFactory.getLogger(getClass())));
+        MapsClient maps = new MapsClient(
+                () -> node, executor, new NotRunning(LoggerFactory.getLogger(getClass()), Optional::empty));
         return new MapListenerDispatcher<>(
                 new MapClient<>(maps, "m", MapFormat.TEXT, MapFormat.TEXT, MapOptions.DEFAULT),
                 null,

@@ -30,7 +30,7 @@ class RemindersClientTests {
                 () -> Optional.of(node),
                 new Claims(() -> Optional.of(node)),
                 Runnable::run,
-                new NotRunning(LoggerFactory.getLogger(RemindersClientTests.class)),
+                new NotRunning(LoggerFactory.getLogger(RemindersClientTests.class), Optional::empty),
                 entry -> CompletableFuture.completedFuture(null));
     }
 

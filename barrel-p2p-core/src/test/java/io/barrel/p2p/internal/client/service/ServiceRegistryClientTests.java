@@ -36,7 +36,7 @@ class ServiceRegistryClientTests {
                 failing(Messaging.class),
                 new HandlerRegistry(),
                 new SplittableRandom(1),
-                new NotRunning(LoggerFactory.getLogger(ServiceRegistryClientTests.class)),
+                new NotRunning(LoggerFactory.getLogger(ServiceRegistryClientTests.class), Optional::empty),
                 System::nanoTime,
                 task -> task);
         try (LogCapture log = new LogCapture("io.barrel.p2p.service.ServiceRegistryClient")) {

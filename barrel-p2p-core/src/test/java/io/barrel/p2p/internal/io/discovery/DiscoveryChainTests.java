@@ -44,7 +44,7 @@ class DiscoveryChainTests {
         first.contacts = List.of(contact(3), contact(1));
         second.contacts = List.of(contact(1), contact(2), contact(3));
 
-        assertThat(chain.contacts()).containsExactly(contact(3), contact(1), contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(3), contact(1), contact(2));
         assertThat(chain.backends()).containsExactly("first", "second");
     }
 
@@ -70,21 +70,21 @@ class DiscoveryChainTests {
         first.contacts = List.of(named);
         second.contacts = List.of(contact(1));
 
-        assertThat(chain.contacts()).containsExactly(named, contact(1));
+        assertThat(contacts(chain)).containsExactly(named, contact(1));
     }
 
     @Test
     void failingBackendIsSkippedAndWarnedAboutOncePerMessage() {
         second.contacts = List.of(contact(2));
         first.failure = new IOException("no route");
-        assertThat(chain.contacts()).containsExactly(contact(2));
-        assertThat(chain.contacts()).containsExactly(contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(2));
         first.failure = new IOException("timed out");
-        chain.contacts();
+        contacts(chain);
         first.failure = null;
-        chain.contacts();
+        contacts(chain);
         first.failure = new IOException("timed out");
-        chain.contacts();
+        contacts(chain);
 
         assertThat(log.warnings())
                 .containsExactly(
@@ -98,11 +98,11 @@ class DiscoveryChainTests {
     void backendWithADefectIsSkippedToo() {
         second.contacts = List.of(contact(2));
         first.defect = new IllegalStateException("defect");
-        assertThat(chain.contacts()).containsExactly(contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(2));
         first.defect = null;
         first.contacts = Arrays.asList(contact(1), null);
 
-        assertThat(chain.contacts()).containsExactly(contact(1), contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(1), contact(2));
         assertThat(log.warnings()).hasSize(2);
     }
 
@@ -112,8 +112,8 @@ class DiscoveryChainTests {
         second.contacts =
                 IntStream.rangeClosed(101, 60_000).mapToObj(i -> contact(i)).toList();
 
-        assertThat(chain.contacts()).hasSize(4_096).endsWith(contact(4_096));
-        chain.contacts();
+        assertThat(contacts(chain)).hasSize(4_096).endsWith(contact(4_096));
+        contacts(chain);
 
         assertThat(log.warnings()).containsExactly("More than 4096 contacts were found; the others are not tried");
     }
@@ -134,7 +134,7 @@ class DiscoveryChainTests {
                 List.of(new ContactSpec.Dns("localhost", 1), new ContactSpec.At(new PeerAddress("h", 1))));
         second.contacts = List.of(contact(2));
 
-        List<Contact> found = new DiscoveryChain(List.of(named, second)).contacts();
+        List<Contact> found = contacts(new DiscoveryChain(List.of(named, second)));
 
         assertThat(found)
                 .startsWith(contact(1), contact(2))
@@ -150,11 +150,11 @@ class DiscoveryChainTests {
             awaitUninterruptibly(never);
         };
         second.contacts = List.of(contact(2));
-        Thread hanging = new Thread(chain::contacts);
+        Thread hanging = new Thread(() -> contacts(chain));
         hanging.start();
         called.await();
 
-        assertThat(chain.contacts()).containsExactly(contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(2));
 
         assertThat(log.warnings())
                 .containsExactly("look-up of contacts failed at first: it has not answered the previous request yet");
@@ -201,7 +201,7 @@ class DiscoveryChainTests {
         first.interruptsItself = true;
         second.contacts = List.of(contact(2));
 
-        assertThat(chain.contacts()).containsExactly(contact(2));
+        assertThat(contacts(chain)).containsExactly(contact(2));
         assertThat(second.wasInterrupted).isFalse();
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
@@ -261,5 +261,11 @@ class DiscoveryChainTests {
                 throw defect;
             }
         }
+    }
+
+    private static List<Contact> contacts(DiscoveryChain of) {
+        List<Contact> contacts = new ArrayList<>();
+        of.contacts(contacts::add);
+        return contacts;
     }
 }

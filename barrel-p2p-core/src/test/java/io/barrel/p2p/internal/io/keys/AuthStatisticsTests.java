@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.io.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.io.disk.FastTempDir;
+import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.AuthStatus;
@@ -96,7 +97,12 @@ class AuthStatisticsTests {
     @Test
     void statusShowsKeysAndOnlyReasonsThatOccurred(@TempDir(factory = FastTempDir.class) Path data) {
         NodeKeys keys = NodeKeys.open(
-                data.resolve("keys"), data.resolve("quic"), NodeId.of("a@h"), Clock.systemUTC(), new SecureRandom());
+                data.resolve("keys"),
+                data.resolve("quic"),
+                NodeId.of("a@h"),
+                Clock.systemUTC(),
+                new SecureRandom(),
+                new SecureFiles());
         statistics.record(report(true, AuthFailure.SIGNATURE_INVALID, 1));
         AuthStatus status = statistics.status(AuthConfig.DEFAULT, 7, keys);
         assertThat(status.enabled()).isTrue();

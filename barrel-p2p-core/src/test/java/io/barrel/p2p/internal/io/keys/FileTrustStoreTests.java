@@ -136,15 +136,17 @@ class FileTrustStoreTests {
     @Test
     void firstUseNeverReplacesAPin() {
         FileTrustStore store = open(0);
-        assertThat(store.apply(PinChange.firstUse(ORDERS, key(1)))).isTrue();
-        assertThat(store.apply(PinChange.firstUse(ORDERS, key(2)))).isFalse();
+        assertThat(store.apply(new PinChange(ORDERS, key(1), null, List.of(), null)))
+                .isTrue();
+        assertThat(store.apply(new PinChange(ORDERS, key(2), null, List.of(), null)))
+                .isFalse();
         assertThat(open(1).pins()).containsExactly(new Pin(ORDERS, key(1), NOW, null, Pin.Source.TOFU));
     }
 
     @Test
     void aSuccessorTakesThePlaceOfTheKeyItFollowed() {
         FileTrustStore store = open(0);
-        store.apply(PinChange.firstUse(ORDERS, key(1)));
+        store.apply(new PinChange(ORDERS, key(1), null, List.of(), null));
         PinChange change = new PinChange(ORDERS, key(3), key(1), List.of(key(2).fingerprint()), NOW.minusSeconds(5));
         assertThat(store.apply(change)).isTrue();
         Pin pin = new Pin(

@@ -15,6 +15,7 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
 import io.barrel.p2p.internal.io.disk.CrashingFileOperations;
 import io.barrel.p2p.internal.io.disk.FastTempDir;
+import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.protocol.handshake.Pem;
 import io.barrel.p2p.internal.protocol.handshake.SuccessionChain;
@@ -62,7 +63,7 @@ class NodeKeysTests {
     }
 
     private NodeKeys open() {
-        return NodeKeys.open(keyDir, certDir, NODE, CLOCK, new SecureRandom());
+        return NodeKeys.open(keyDir, certDir, NODE, CLOCK, new SecureRandom(), new SecureFiles());
     }
 
     private void refuses(Kind kind, String problem, String remedy) {
@@ -365,7 +366,7 @@ class NodeKeysTests {
     }
 
     private NodeKeys openAt(Clock clock) {
-        return NodeKeys.open(keyDir, certDir, NODE, clock, new SecureRandom());
+        return NodeKeys.open(keyDir, certDir, NODE, clock, new SecureRandom(), new SecureFiles());
     }
 
     @Test

@@ -9,8 +9,8 @@ import io.barrel.p2p.LocalNode;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.io.keys.FileTrustStore;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
+import io.barrel.p2p.internal.protocol.handshake.NoRevocations;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
-import io.barrel.p2p.internal.protocol.handshake.RevocationCheck;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.AuthFailure;
@@ -113,7 +113,7 @@ final class AttackFixture implements AutoCloseable {
                 () -> identity,
                 () -> session,
                 FileTrustStore.open(base.resolve(name + "-trusts"), 16, Clock.systemUTC()),
-                RevocationCheck.NONE,
+                new NoRevocations(),
                 new SecureRandom());
     }
 

@@ -191,7 +191,8 @@ class ScriptedAuthenticator implements Authenticator {
             if (why != null) {
                 fail(why, false);
             } else if (peer != null) {
-                outputs.accept(new HandshakeOutput.StorePin(PinChange.firstUse(peer.node(), peer.publicKey())));
+                outputs.accept(new HandshakeOutput.StorePin(
+                        new PinChange(peer.node(), peer.publicKey(), null, List.of(), null)));
             }
         }
 

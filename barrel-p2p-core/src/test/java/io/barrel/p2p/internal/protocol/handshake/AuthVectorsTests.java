@@ -87,7 +87,7 @@ class AuthVectorsTests {
                 () -> identity(vector),
                 () -> node.session,
                 node.trust,
-                RevocationCheck.NONE,
+                new NoRevocations(),
                 alwaysTheNonce);
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         Handshake handshake = handshakes.create(

@@ -21,7 +21,7 @@ public final class HandshakeTestNode {
     final NodeId id;
     final RepeatableSecureRandom random;
     final MemoryTrustStore trust = new MemoryTrustStore();
-    RevocationCheck revoked = RevocationCheck.NONE;
+    RevocationCheck revoked = new NoRevocations();
     NodeIdentity identity;
     byte[] certificate;
     AuthConfig config;

@@ -96,8 +96,8 @@ class HandshakeTests {
         assertThat(pair.server.outputs(HandshakeOutput.Admit.class)).hasSize(1);
         pair.server.respondToAdmission();
         assertThat(pair.server.outputs(HandshakeOutput.StorePin.class))
-                .containsExactly(
-                        new HandshakeOutput.StorePin(PinChange.firstUse(alice.id, alice.identity.publicKey())));
+                .containsExactly(new HandshakeOutput.StorePin(
+                        new PinChange(alice.id, alice.identity.publicKey(), null, List.of(), null)));
         assertThat(pair.server.messageNames()).doesNotContain("SessionOffer");
         pair.server.respondToPin();
         assertThat(pair.server.messageNames()).endsWith("SessionOffer");

@@ -10,6 +10,7 @@ import io.barrel.p2p.discovery.ContactSpec;
 import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.internal.base.text.UserText;
 import io.barrel.p2p.internal.io.disk.FastTempDir;
+import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.io.keys.FileTrustStore;
 import io.barrel.p2p.internal.io.keys.NodeKeys;
 import io.barrel.p2p.security.AuthConfig;
@@ -74,7 +75,12 @@ class WrittenFormsTests {
     private List<Format> formats() throws IOException {
         PublicKey key = NodeIdentity.ofSeed(new byte[NodeIdentity.SEED_LENGTH]).publicKey();
         NodeKeys.open(
-                directory.resolve("keys"), directory.resolve("quic"), NODE, Clock.systemUTC(), new SecureRandom());
+                directory.resolve("keys"),
+                directory.resolve("quic"),
+                NODE,
+                Clock.systemUTC(),
+                new SecureRandom(),
+                new SecureFiles());
         return List.of(
                 new Format(
                         "topology file",
@@ -136,7 +142,8 @@ class WrittenFormsTests {
                             directory.resolve("quic"),
                             NODE,
                             Clock.systemUTC(),
-                            new SecureRandom())
+                            new SecureRandom(),
+                            new SecureFiles())
                     .certificate()
                     .fingerprint();
         } finally {

@@ -31,6 +31,7 @@ final class HyParViewFixture {
                 config,
                 new SplittableRandom(7),
                 node -> rtts.getOrDefault(node, 0L),
+                banned -> false,
                 new RecordingEffects<>(outputs::add));
     }
 

@@ -42,7 +42,13 @@ class GossipCodecTests {
         return Stream.of(
                 push("topic", 3, bytes("payload")),
                 push("ü", 0, ByteBuffer.allocate(0)),
-                new Push(GREATEST_ID, "t".repeat(Gossip.MAX_TOPIC), LONGEST_NODE, GossipCodec.MAX_ROUND, bytes("p")),
+                new Push(
+                        GREATEST_ID,
+                        "t".repeat(Gossip.MAX_TOPIC),
+                        LONGEST_NODE,
+                        GossipCodec.MAX_ROUND,
+                        bytes("p"),
+                        Map.of()),
                 push(Map.of("traceparent", "00-1-2-01", "ü", "")),
                 new IHave(List.of()),
                 ihave(announcement(1, 0), new Announcement(GREATEST_ID, GossipCodec.MAX_ROUND)),
@@ -52,7 +58,7 @@ class GossipCodecTests {
     }
 
     private static Push push(String topic, int round, ByteBuffer payload) {
-        return new Push(id(1), topic, node("origin"), round, payload);
+        return new Push(id(1), topic, node("origin"), round, payload, Map.of());
     }
 
     private static Push push(Map<String, String> context) {

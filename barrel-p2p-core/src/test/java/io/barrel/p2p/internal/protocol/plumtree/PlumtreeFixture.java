@@ -58,7 +58,7 @@ public final class PlumtreeFixture {
     }
 
     static Push push(long number, int round) {
-        return new Push(id(number), "topic", node("origin"), round, bytes("payload " + number));
+        return new Push(id(number), "topic", node("origin"), round, bytes("payload " + number), Map.of());
     }
 
     static IHave ihave(Announcement... announcements) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a machine remembers, and for how long: everything is bounded, and at rest nothing happens. */
@@ -122,7 +123,7 @@ class PlumtreeMemoryTests {
     }
 
     private static Push payload(long number, int size) {
-        return new Push(id(number), "topic", PlumtreeFixture.node("origin"), 0, ByteBuffer.allocate(size));
+        return new Push(id(number), "topic", PlumtreeFixture.node("origin"), 0, ByteBuffer.allocate(size), Map.of());
     }
 
     @Test

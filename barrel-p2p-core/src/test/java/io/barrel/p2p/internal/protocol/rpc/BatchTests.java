@@ -170,7 +170,7 @@ class BatchTests {
         assertThat(b.exchange.isIdle(a.id)).isFalse();
         for (int last : new int[] {2, 0, 0}) {
             assertThat(b.exchange.isIdle(a.id)).isFalse();
-            b.handle(new ExchangeInput.HandlerReturned(parts.remove(last)));
+            b.handle(new ExchangeInput.HandlerReturned(parts.remove(last), null));
         }
         assertThat(b.exchange.isIdle(a.id)).isTrue();
     }

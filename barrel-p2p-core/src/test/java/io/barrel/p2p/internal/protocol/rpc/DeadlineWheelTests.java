@@ -19,7 +19,7 @@ class DeadlineWheelTests {
     private final List<OutboundCall> late = new ArrayList<>();
 
     private static OutboundCall call(long timeout) {
-        return new OutboundCall(NodeId.of("x@h"), "a", ByteBuffer.allocate(0), Map.of(), true, timeout);
+        return new OutboundCall(NodeId.of("x@h"), "a", ByteBuffer.allocate(0), Map.of(), true, timeout, null);
     }
 
     @Test

@@ -167,7 +167,7 @@ class ExchangeFuzzTests implements ExchangePorts {
                             ? new ExchangeInput.Replied(delivery, ByteBuffer.allocate(1))
                             : new ExchangeInput.Failed(delivery, random.any(REMOTE_FAILURES), "no"));
         }
-        handle(new ExchangeInput.HandlerReturned(delivery));
+        handle(new ExchangeInput.HandlerReturned(delivery, null));
         inWindow.merge(delivery.orderingKey(), -delivery.bytes(), Integer::sum);
     }
 

@@ -140,8 +140,8 @@ final class ExchangeNet {
 
         private void divide(ExchangeOutput.Divide divide, List<OutboundCall> parts) {
             for (ByteBuffer next = Batch.next(divide.payload()); next != null; next = Batch.next(divide.payload())) {
-                OutboundCall call =
-                        new OutboundCall(divide.run().to(), divide.run().address(), next, Map.of(), false, 10_000);
+                OutboundCall call = new OutboundCall(
+                        divide.run().to(), divide.run().address(), next, Map.of(), false, 10_000, null);
                 parts.add(call);
                 handle(new ExchangeInput.Submit(call));
             }
@@ -166,7 +166,7 @@ final class ExchangeNet {
         }
 
         OutboundCall submit(Node to, String address, String text, boolean wantsReply, long timeout) {
-            OutboundCall call = new OutboundCall(to.id, address, bytes(text), Map.of(), wantsReply, timeout);
+            OutboundCall call = new OutboundCall(to.id, address, bytes(text), Map.of(), wantsReply, timeout, null);
             call.copyPayload(pool);
             handle(new ExchangeInput.Submit(call));
             return call;
@@ -259,7 +259,7 @@ final class ExchangeNet {
                     handle(new ExchangeInput.Replied(delivery, message.payload()));
                 }
             }
-            handle(new ExchangeInput.HandlerReturned(delivery));
+            handle(new ExchangeInput.HandlerReturned(delivery, null));
         }
 
         private void note(Message message) {

@@ -88,7 +88,7 @@ class ExchangeTests {
         net.run(100);
         Delivery delivery = b.before.remove();
         b.handle(new ExchangeInput.Failed(delivery, MessagingFailure.REMOTE_ERROR, "no such price"));
-        b.handle(new ExchangeInput.HandlerReturned(delivery));
+        b.handle(new ExchangeInput.HandlerReturned(delivery, null));
         net.run(100);
         assertThat(a.outputs(ExchangeOutput.CallFailed.class)).singleElement().satisfies(failed -> {
             assertThat(failed.failure()).isEqualTo(MessagingFailure.REMOTE_ERROR);
@@ -399,7 +399,8 @@ class ExchangeTests {
     void contextReachesTheHandler() {
         net.link(a, b);
         b.slow.add("echo");
-        OutboundCall call = new OutboundCall(b.id, "echo", bytes("x"), Map.of("traceparent", "00-1"), true, 1_000);
+        OutboundCall call =
+                new OutboundCall(b.id, "echo", bytes("x"), Map.of("traceparent", "00-1"), true, 1_000, null);
         a.handle(new ExchangeInput.Submit(call));
         net.run(100);
         assertThat(b.before.remove().message().context()).containsEntry("traceparent", "00-1");

@@ -114,7 +114,7 @@ class NestedExchangeTests {
                 node.handle(new ExchangeInput.Failed(
                         refuse.delivery(), MessagingFailure.REMOTE_ERROR, refuse.detail(), refuse.error()));
                 refuse.delivery().end();
-                node.handle(new ExchangeInput.HandlerReturned(refuse.delivery()));
+                node.handle(new ExchangeInput.HandlerReturned(refuse.delivery(), null));
             }
         }
 
@@ -147,7 +147,7 @@ class NestedExchangeTests {
             Runnable end = () -> {
                 atWork.remove(task.order());
                 boolean othersWait = delivery.end();
-                node.handle(new ExchangeInput.HandlerReturned(delivery));
+                node.handle(new ExchangeInput.HandlerReturned(delivery, null));
                 then.run();
                 if (othersWait) {
                     beginNext(node, Objects.requireNonNull(orderedQueues.get(delivery.orderingKey())));

@@ -103,7 +103,7 @@ class NodeAuthenticatorTests {
         loop.end();
         NodeId node = NodeId.of("orders@b");
         authenticator.storePin(
-                PinChange.firstUse(node, PublicKey.of(new byte[32])),
+                new PinChange(node, PublicKey.of(new byte[32]), null, List.of(), null),
                 refusal -> results.add(Optional.ofNullable(refusal)));
         executor.shutdown();
 

@@ -43,8 +43,7 @@ class ApplicationMessagesTests {
     private double fullest;
     private final List<OutboundCall> calls = new ArrayList<>();
     private final ApplicationMessages messages = new ApplicationMessages(
-            new MessagingDependencies(
-                    MessagingConfig.DEFAULT, memory, new HandlerRegistry(), threads, threads, threads),
+            new MessagingDependencies(MessagingConfig.DEFAULT, memory, new HandlerRegistry(), threads, threads),
             requests,
             this::handle,
             new RequestStatistics(),

@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,7 @@ class BroadcastQueueTests {
 
     private CompletableFuture<Void> publish(String topic, int bytes) {
         return publications
-                .add(new NodeInput.Publish(topic, ByteBuffer.allocate(bytes)))
+                .add(new NodeInput.Publish(topic, ByteBuffer.allocate(bytes), Map.of()))
                 .toCompletableFuture();
     }
 

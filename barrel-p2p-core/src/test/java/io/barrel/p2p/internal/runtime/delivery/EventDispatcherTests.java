@@ -21,7 +21,7 @@ class EventDispatcherTests {
     private final List<NodeEvent> seen = new CopyOnWriteArrayList<>();
     private final LongAdder dropped = new LongAdder();
     private final EventDispatcher dispatcher = new EventDispatcher(
-            new QuicRuntime().executor("test-events", 1, EventDispatcher.CAPACITY), listeners, dropped);
+            new QuicRuntime().executor("test-events", 1, EventDispatcher.CAPACITY, null), listeners, dropped);
 
     @AfterEach
     void close() {

@@ -41,7 +41,7 @@ class HandlerDispatcherTests implements ExchangePorts {
     private final HandlerRegistry handlers = new HandlerRegistry();
     private final Exchange exchange = new Exchange(MessagingConfig.DEFAULT, this, new RecordingEffects<>(this::act));
     private final ApplicationMessages messages = new ApplicationMessages(
-            new MessagingDependencies(MessagingConfig.DEFAULT, memory, handlers, thread, thread, thread),
+            new MessagingDependencies(MessagingConfig.DEFAULT, memory, handlers, thread, thread),
             new LoopCallQueue(loop, new CompletionBatcher(thread, loop)),
             input -> exchange.handle(input, loop.now()),
             new RequestStatistics(),

@@ -62,7 +62,7 @@ class ClaimReplicaFuzzTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ClaimReplica replica = new ClaimReplica(
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
-                GroupScopes.NONE,
+                new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random),
                 (group, before, after) -> List.of(),

@@ -29,6 +29,7 @@ import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.RemindersUnattended;
 import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ class ReminderSchedulerTests {
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
-            GroupScopes.NONE,
+            new GroupScopes(Scope.NONE, anyGroup -> true),
             ReplicaConfig.DEFAULT,
             ports,
             (group, before, after) -> List.of(),

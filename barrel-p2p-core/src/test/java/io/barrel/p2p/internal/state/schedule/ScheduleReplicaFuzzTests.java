@@ -44,6 +44,7 @@ import io.barrel.p2p.schedule.JobOptions;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -85,7 +86,7 @@ class ScheduleReplicaFuzzTests {
         StatePorts ports = new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
-                GroupScopes.NONE,
+                new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
                 ports,
                 (group, before, after) -> List.of(),

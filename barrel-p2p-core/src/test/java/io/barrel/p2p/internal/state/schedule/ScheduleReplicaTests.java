@@ -38,6 +38,7 @@ import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.Missed;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +80,7 @@ class ScheduleReplicaTests {
             new Random(1));
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
-            GroupScopes.NONE,
+            new GroupScopes(Scope.NONE, anyGroup -> true),
             ReplicaConfig.DEFAULT,
             ports,
             (group, before, after) -> List.of(),

@@ -19,11 +19,11 @@ class ServiceCodecFuzzTests {
         ByteString version = ByteString.copyFrom(random.nextInt(8) == 0 ? random.bytes(20) : data.consumeBytes(16));
         ByteString value = random.nextInt(8) == 0 ? null : ByteString.copyFrom(data.consumeRemainingAsBytes());
         ReplicaEntry entry = new ReplicaEntry(key, version, value);
-        DecoderContract.decoded(() -> ServiceCodec.decode(entry)).ifPresent(service -> {
-            ReplicaEntry encoded = ServiceCodec.encode(service);
+        DecoderContract.decoded(() -> ServiceEntries.decode(entry)).ifPresent(service -> {
+            ReplicaEntry encoded = ServiceEntries.encode(service);
             assertThat(encoded.key()).as("one service, one key").isEqualTo(key);
             assertThat(encoded.version()).isEqualTo(version);
-            assertThat(ServiceCodec.decode(encoded)).isEqualTo(service);
+            assertThat(ServiceEntries.decode(encoded)).isEqualTo(service);
         });
     }
 }

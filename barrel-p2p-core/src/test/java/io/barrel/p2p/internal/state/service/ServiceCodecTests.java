@@ -25,12 +25,12 @@ class ServiceCodecTests {
     }
 
     private static void comesBack(ServiceEntry entry) {
-        assertThat(ServiceCodec.decode(ServiceCodec.encode(entry))).isEqualTo(entry);
+        assertThat(ServiceEntries.decode(ServiceEntries.encode(entry))).isEqualTo(entry);
     }
 
     private static void refuses(ByteString key, ByteString version, @Nullable ByteString value) {
         ReplicaEntry entry = new ReplicaEntry(key, version, value);
-        assertThatExceptionOfType(MalformedInputException.class).isThrownBy(() -> ServiceCodec.decode(entry));
+        assertThatExceptionOfType(MalformedInputException.class).isThrownBy(() -> ServiceEntries.decode(entry));
     }
 
     @Test
@@ -50,21 +50,21 @@ class ServiceCodecTests {
             one.put("k" + i, "v");
             other.put("k" + (19 - i), "v");
         }
-        assertThat(ServiceCodec.encode(entry("s", one))).isEqualTo(ServiceCodec.encode(entry("s", other)));
+        assertThat(ServiceEntries.encode(entry("s", one))).isEqualTo(ServiceEntries.encode(entry("s", other)));
     }
 
     @Test
     void laterIncarnationWinsAndThenTheLaterTimestamp() {
-        ReplicaEntry old = ServiceCodec.encode(new ServiceEntry("s", NODE, 7, 99, true, Map.of(), 0));
-        ReplicaEntry later = ServiceCodec.encode(new ServiceEntry("s", NODE, 7, 100, false, Map.of(), 0));
-        ReplicaEntry reincarnated = ServiceCodec.encode(new ServiceEntry("s", NODE, 8, 1, true, Map.of(), 0));
+        ReplicaEntry old = ServiceEntries.encode(new ServiceEntry("s", NODE, 7, 99, true, Map.of(), 0));
+        ReplicaEntry later = ServiceEntries.encode(new ServiceEntry("s", NODE, 7, 100, false, Map.of(), 0));
+        ReplicaEntry reincarnated = ServiceEntries.encode(new ServiceEntry("s", NODE, 8, 1, true, Map.of(), 0));
         assertThat(old).isLessThan(later);
         assertThat(later).isLessThan(reincarnated);
     }
 
     @Test
     void whatIsNoServiceIsRefused() {
-        ReplicaEntry valid = ServiceCodec.encode(entry("s", Map.of()));
+        ReplicaEntry valid = ServiceEntries.encode(entry("s", Map.of()));
         ByteString value = valid.value();
         refuses(ByteString.copyFromUtf8("no separator"), valid.version(), value);
         refuses(ByteString.copyFromUtf8("\0n@h"), valid.version(), value);
@@ -76,14 +76,14 @@ class ServiceCodecTests {
                 ByteString.copyFrom(new byte[] {-1}).concat(valid.version().substring(1)),
                 value);
         refuses(valid.key(), valid.version(), ByteString.copyFromUtf8("junk"));
-        ReplicaEntry large = ServiceCodec.encode(entry("s", Map.of("k", "v".repeat(ServiceRegistry.MAX_METADATA))));
+        ReplicaEntry large = ServiceEntries.encode(entry("s", Map.of("k", "v".repeat(ServiceRegistry.MAX_METADATA))));
         refuses(large.key(), large.version(), large.value());
     }
 
     @Property(tries = 1_000)
     void anyBytesAreAServiceOrMalformed(@ForAll byte[] key, @ForAll byte[] version, @ForAll byte[] value) {
         try {
-            ServiceEntry entry = ServiceCodec.decode(new ReplicaEntry(
+            ServiceEntry entry = ServiceEntries.decode(new ReplicaEntry(
                     ByteString.copyFrom(key), ByteString.copyFrom(version), ByteString.copyFrom(value)));
             comesBack(entry);
         } catch (MalformedInputException e) {

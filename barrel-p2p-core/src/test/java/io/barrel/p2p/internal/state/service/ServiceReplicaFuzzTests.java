@@ -113,7 +113,7 @@ class ServiceReplicaFuzzTests {
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 assertThat(broadcast.entries())
                         .allSatisfy(entry ->
-                                assertThat(ServiceCodec.decode(entry).node()).isEqualTo(SELF));
+                                assertThat(ServiceEntries.decode(entry).node()).isEqualTo(SELF));
             } else if (output instanceof StateOutput.Emit emit && emit.event() instanceof ServiceRegistered event) {
                 assertThat(SERVICES).contains(event.service());
             }
@@ -147,7 +147,7 @@ class ServiceReplicaFuzzTests {
                 random.nextBoolean(),
                 Map.of(),
                 random.nextInt(8) == 0 ? random.nextLong() : EPOCH);
-        ReplicaEntry entry = ServiceCodec.encode(decoded);
+        ReplicaEntry entry = ServiceEntries.encode(decoded);
         return random.nextInt(8) == 0
                 ? new ReplicaEntry(entry.key(), entry.version(), ByteString.copyFrom(random.bytes(40)))
                 : entry;

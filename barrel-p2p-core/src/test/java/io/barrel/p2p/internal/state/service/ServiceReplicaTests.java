@@ -59,7 +59,7 @@ class ServiceReplicaTests {
     }
 
     private void receive(NodeId owner, long incarnation, long timestamp, boolean offered) {
-        ReplicaEntry entry = ServiceCodec.encode(
+        ReplicaEntry entry = ServiceEntries.encode(
                 new ServiceEntry("prices", owner, incarnation, timestamp, offered, Map.of(), offered ? EPOCH : 0));
         handle(new ReplicaInput.Delta(owner, List.of(entry)));
     }
@@ -68,7 +68,7 @@ class ServiceReplicaTests {
         return outputs.stream()
                 .filter(ReplicaOutput.Broadcast.class::isInstance)
                 .flatMap(output -> ((ReplicaOutput.Broadcast) output).entries().stream())
-                .map(ServiceCodec::decode)
+                .map(ServiceEntries::decode)
                 .toList();
     }
 
@@ -134,7 +134,7 @@ class ServiceReplicaTests {
         for (int i = 0; i < many; i++) {
             ServiceEntry entry =
                     new ServiceEntry("service-" + i, X, INCARNATION, timestamp(EPOCH), true, Map.of(), EPOCH);
-            handle(new ReplicaInput.Delta(X, List.of(ServiceCodec.encode(entry))));
+            handle(new ReplicaInput.Delta(X, List.of(ServiceEntries.encode(entry))));
         }
         outputs.clear();
 
@@ -229,7 +229,7 @@ class ServiceReplicaTests {
     @Test
     void nodeKnownByALaterIncarnationMustSupersedeIt() {
         handle(new StateInput.Execute(new ServiceCommand.Offer("prices", Map.of())));
-        ReplicaEntry later = ServiceCodec.encode(
+        ReplicaEntry later = ServiceEntries.encode(
                 new ServiceEntry("prices", SELF, INCARNATION + 5, timestamp(EPOCH), true, Map.of(), EPOCH));
         handle(new ReplicaInput.Delta(SELF, List.of(later)));
 

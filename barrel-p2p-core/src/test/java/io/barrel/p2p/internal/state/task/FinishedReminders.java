@@ -25,6 +25,7 @@ import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.ScheduleConfig;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -77,7 +78,7 @@ class FinishedReminders {
                     name, ports.wallMillis(), memory, SyncPorts.MAX_TOMBSTONES, 20_000, () -> false, () -> false);
             ClaimView claims = new ClaimReplica(
                             ClaimConfig.DEFAULT,
-                            GroupScopes.NONE,
+                            new GroupScopes(Scope.NONE, anyGroup -> true),
                             ReplicaConfig.DEFAULT,
                             ports,
                             (group, before, after) -> List.of(),

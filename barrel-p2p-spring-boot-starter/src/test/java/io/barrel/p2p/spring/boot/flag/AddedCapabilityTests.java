@@ -147,7 +147,8 @@ class AddedCapabilityTests {
         Flags flags(BarrelP2pConfig config, MockNode mock) {
             FlagConfig options = (FlagConfig) config.parts().get(0);
             OnePartNode node = new OnePartNode(MockNode.SELF, options, mock::publish);
-            return new FlagsClient(() -> Optional.of(node), new NotRunning(LoggerFactory.getLogger(App.class)));
+            return new FlagsClient(
+                    () -> Optional.of(node), new NotRunning(LoggerFactory.getLogger(App.class), Optional::empty));
         }
     }
 
