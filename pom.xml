@@ -731,10 +731,12 @@
                                     <!-- Required by Error Prone. -->
                                     <arg>-XDcompilePolicy=simple</arg>
                                     <arg>--should-stop=ifError=FLOW</arg>
+                                    <!-- InvalidBlockTag does not know @hidden; doclint reports unknown tags. -->
                                     <arg>-Xplugin:ErrorProne
                                         -XepDisableWarningsInGeneratedCode
                                         -XepExcludedPaths:.*/target/generated-(test-)?sources/.*
                                         -Xep:DoNotCallSuggester:OFF
+                                        -Xep:InvalidBlockTag:OFF
                                         -Xep:NullAway:ERROR
                                         -XepOpt:NullAway:OnlyNullMarked=true</arg>
                                 </compilerArgs>

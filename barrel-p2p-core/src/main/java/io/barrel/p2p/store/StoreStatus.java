@@ -65,6 +65,7 @@ public final class StoreStatus {
      * @hidden
      */
     @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // its replacement is not API
     public void opened(StoreContent content, long entriesNow, long bytesNow) {
         loaded(content.damaged(), entriesNow, bytesNow);
     }

@@ -38,7 +38,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     private static final int BATCH_BYTES = 512 << 10;
 
-    private final MapsClient node;
+    private final MapsClient maps;
     private final String name;
     private final MapKeys<K> keys;
     private final MapSerializer<V> values;
@@ -46,8 +46,8 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     private record SerializedEntry(SerializedKey key, ByteString value) {}
 
-    MapClient(MapsClient node, String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
-        this.node = node;
+    MapClient(MapsClient maps, String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options) {
+        this.maps = maps;
         this.name = name;
         this.keys = new MapKeys<>(name, keys);
         this.values = MapSerializer.ofValues(name, values);
@@ -65,31 +65,31 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     /** Whether the node runs, and has values. */
     boolean isRunning() {
-        return node.isRunning();
+        return maps.isRunning();
     }
 
     @Override
     public Optional<V> get(K key) {
-        return node.view(name).flatMap(view -> get(view, keys.of(key)));
+        return maps.view(name).flatMap(view -> get(view, keys.of(key)));
     }
 
     private Optional<V> get(MapsView view, SerializedKey key) {
         ByteString writtenForm = pendingForm(key);
         PendingWrites.Write<ByteString> pendingWrite =
-                node.pending().get(name, writtenForm == null ? key.form() : writtenForm);
+                maps.pending().get(name, writtenForm == null ? key.form() : writtenForm);
         if (pendingWrite != null) {
             return readValue(pendingWrite.value());
         }
         ByteString value = stored(view, key);
         if (value == null) {
-            node.onMiss(name);
+            maps.onMiss(name);
         }
         return readValue(value);
     }
 
     /** The value of a key without the writes that are in progress. */
     Optional<V> read(SerializedKey key) {
-        return node.running().flatMap(view -> readValue(stored(view, key)));
+        return maps.running().flatMap(view -> readValue(stored(view, key)));
     }
 
     private @Nullable ByteString stored(MapsView view, SerializedKey key) {
@@ -111,7 +111,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     private @Nullable ByteString pendingForm(SerializedKey key) {
         Object identity = key.identity();
         PendingWrites.Write<ByteString> pendingWrite =
-                identity == null ? null : node.pendingForms().get(name, identity);
+                identity == null ? null : maps.pendingForms().get(name, identity);
         return pendingWrite == null ? null : pendingWrite.value();
     }
 
@@ -122,7 +122,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         }
         Set<ByteString> forms = new HashSet<>();
         Optional.ofNullable(pendingForm(key)).ifPresent(forms::add);
-        node.running().ifPresent(view -> forms.addAll(keys.forms(view, key)));
+        maps.running().ifPresent(view -> forms.addAll(keys.forms(view, key)));
         forms.remove(key.form());
         return List.copyOf(forms);
     }
@@ -140,7 +140,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
         try {
             return Optional.of(serializer.read(bytes));
         } catch (Exception e) {
-            if (node.shouldLog(name)) {
+            if (maps.shouldLog(name)) {
                 log.atWarn()
                         .setCause(Redaction.of(e))
                         .addKeyValue("map", name)
@@ -175,7 +175,7 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     private CompletionStage<Void> put(K key, V value, long ttlMillis, boolean ephemeral) {
         SerializedEntry entry = serialize(key, value);
-        return node.write(name, port -> node.apply(port, put(entry, ttlMillis, ephemeral), entry.key()));
+        return maps.write(name, port -> maps.apply(port, put(entry, ttlMillis, ephemeral), entry.key()));
     }
 
     private MapChange put(SerializedEntry entry, long ttlMillis, boolean ephemeral) {
@@ -222,31 +222,31 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     private CompletionStage<Void> putBatch(List<SerializedEntry> batch) {
         long ttlMillis = defaultTtlMillis();
-        return node.write(
+        return maps.write(
                 name,
                 port -> CompletableFuture.allOf(batch.stream()
-                        .map(entry -> node.apply(port, put(entry, ttlMillis, false), entry.key()))
+                        .map(entry -> maps.apply(port, put(entry, ttlMillis, false), entry.key()))
                         .toArray(CompletableFuture<?>[]::new)));
     }
 
     @Override
     public CompletionStage<Void> remove(K key) {
         SerializedKey removed = keys.of(key);
-        return node.write(
+        return maps.write(
                 name,
-                port -> node.apply(port, new MapChange.Remove(name, removed.form(), otherForms(removed)), removed));
+                port -> maps.apply(port, new MapChange.Remove(name, removed.form(), otherForms(removed)), removed));
     }
 
     @Override
     public CompletionStage<Void> clear() {
-        return node.write(name, port -> node.apply(port, new MapChange.Clear(name), null));
+        return maps.write(name, port -> maps.apply(port, new MapChange.Clear(name), null));
     }
 
     @Override
     public int size() {
         PendingWrites.Snapshot<ByteString, ByteString> pendingWrite =
-                node.pending().snapshot(name);
-        return node.view(name).map(view -> size(view, pendingWrite)).orElse(0);
+                maps.pending().snapshot(name);
+        return maps.view(name).map(view -> size(view, pendingWrite)).orElse(0);
     }
 
     private int size(MapsView view, PendingWrites.@Nullable Snapshot<ByteString, ByteString> pendingWrite) {
@@ -275,10 +275,10 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     public Map<K, V> snapshot() {
         Map<K, V> all = new HashMap<>();
         PendingWrites.Snapshot<ByteString, ByteString> pendingWrite =
-                node.pending().snapshot(name);
+                maps.pending().snapshot(name);
         Map<ByteString, PendingWrites.Write<ByteString>> written =
                 pendingWrite == null ? Map.of() : pendingWrite.writes();
-        node.view(name)
+        maps.view(name)
                 .filter(view -> pendingWrite == null || !pendingWrite.clear())
                 .ifPresent(view -> {
                     Set<ByteString> superseded = superseded(view, written.keySet());
@@ -298,12 +298,12 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
 
     @Override
     public Subscription listen(MapListener<K, V> listener) {
-        return node.listen(this, null, listener);
+        return maps.listen(this, null, listener);
     }
 
     @Override
     public Subscription listen(K key, MapListener<K, V> listener) {
-        return node.listen(this, new MapListenerDispatcher.OneKey<>(key, keys.of(key)), listener);
+        return maps.listen(this, new MapListenerDispatcher.OneKey<>(key, keys.of(key)), listener);
     }
 
     @Override

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * done to
  * the consumer given at construction, before it returns.
  *
- * <p>Each broadcast is delivered at most once. At rest nothing is sent and, once the last broadcast is forgotten, no timer is
- * set. The same inputs and the same random numbers give the same outputs.
+ * <p>A broadcast is delivered at most once while {@link SeenIds} remembers it. At rest nothing is sent and, once the last one is
+ * forgotten, no timer is set. The same inputs and the same random numbers give the same outputs.
  *
  * <p>Not safe for use by several threads, and not re-entrant: its effects must not call {@link #handle}.
  */

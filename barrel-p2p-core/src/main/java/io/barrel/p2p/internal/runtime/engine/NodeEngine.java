@@ -66,7 +66,7 @@ import org.slf4j.LoggerFactory;
 public final class NodeEngine
         implements BackupPort, GossipPort, MembershipPort<ContactSpec>, ServicePort, LockPort, PathPort, StreamPort {
 
-    /** How long leaving and each step of stopping may take, in milliseconds. */
+    /** The timeout of each step of stopping, in milliseconds. Leaving gets twice that, and is awaited for three times that. */
     static final long GRACE_MILLIS = 500;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.NodeEngine");

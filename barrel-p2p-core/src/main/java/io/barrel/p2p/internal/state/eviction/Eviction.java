@@ -42,7 +42,11 @@ public record Eviction(
         return cache + SEPARATOR + (key == null ? "" : key);
     }
 
-    /** @throws MalformedInputException if that is no {@link #subject} */
+    /**
+     * Parses a {@link #subject}.
+     *
+     * @throws MalformedInputException if it is none
+     */
     public static Eviction of(String subject) {
         int end = subject.lastIndexOf(SEPARATOR);
         if (end <= 0) {

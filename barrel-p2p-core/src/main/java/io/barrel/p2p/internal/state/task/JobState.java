@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param previous the last tick that is finished: it ran, was abandoned or was left out
  * @param occurrence the occurrence that runs now or is next
  * @param runner the node that runs it; null if it does not run
- * @param notBefore when the next attempt is due, if the occurrence was begun and does not run now; otherwise 0
+ * @param notBefore when the next attempt is due, if the occurrence was started and does not run now; otherwise 0
  * @param totalMissed how many ticks were left out altogether
  * @param last the last run that ended; null if there is none
  * @param failure the last run that failed; null if there is none
@@ -54,13 +54,13 @@ public record JobState(
      * <pre>
      * phase          event                                     method    next phase
      * SCHEDULED      the next tick is computed                 planned   SCHEDULED
-     * SCHEDULED      it is due, and a thread is free           begun     RUNNING
+     * SCHEDULED      it is due, and a thread is free           started   RUNNING
      * SCHEDULED      an operator or a failover requests a run  retried   RETRY_PENDING
      * RUNNING        success, or the last attempt fails        ended     SCHEDULED, the next tick
      * RUNNING        an attempt fails or is put back           ended     RETRY_PENDING
      * RUNNING        its node is gone                          orphaned  RETRY_PENDING; the third time SCHEDULED
-     * RETRY_PENDING  the backoff is over                       begun     RUNNING
-     * RETRY_PENDING  it is too late                            givenUp   SCHEDULED, the next tick
+     * RETRY_PENDING  the backoff is over                       started   RUNNING
+     * RETRY_PENDING  it is too late                            abandoned SCHEDULED, the next tick
      * </pre>
      */
     enum Phase {
@@ -220,7 +220,7 @@ public record JobState(
         return declaration.notLaterMillis() != 0 && now - scheduledFor > declaration.notLaterMillis();
     }
 
-    /** Whether the occurrence was begun, did not succeed, and does not run now. */
+    /** Whether the occurrence was started, did not succeed, and does not run now. */
     public boolean isAwaitingRetry() {
         return phase() == Phase.RETRY_PENDING;
     }
@@ -326,7 +326,7 @@ public record JobState(
                 AttemptState.NONE);
     }
 
-    /** A node has begun to run it, with that timeout; 0 for none. */
+    /** A node has started to run it, with that timeout; 0 for none. */
     public JobState started(RunOwner by, long timeoutMillis) {
         OccurrenceState started = new OccurrenceState(
                 occurrence.scheduledFor(),
