@@ -13,7 +13,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param at when they were queried
  * @param nodes members that responded, by name
- * @param unresponded members that did not, by name
+ * @param unanswered members that did not, by name
  * @param total how many members are alive; at most {@value #LIMIT} are queried
  */
 record OverlayDescriptor(Instant at, List<Node> nodes, List<Unanswered> unanswered, int total)

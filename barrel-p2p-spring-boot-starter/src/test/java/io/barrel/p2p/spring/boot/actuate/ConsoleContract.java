@@ -106,7 +106,8 @@ abstract class ConsoleContract {
         assertThat(file.statusCode()).isEqualTo(200);
         assertThat(contentType(file)).isEqualToIgnoringCase(expectedType(name));
         assertThat(file.body())
-                .isEqualTo(new ClassPathResource(name, P2pConsole.class).getContentAsString(StandardCharsets.UTF_8));
+                .isEqualTo(new ClassPathResource("console/" + name, P2pConsole.class)
+                        .getContentAsString(StandardCharsets.UTF_8));
     }
 
     private static String expectedType(String name) {

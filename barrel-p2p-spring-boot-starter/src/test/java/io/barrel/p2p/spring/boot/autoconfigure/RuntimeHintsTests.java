@@ -2,9 +2,9 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.Version;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.cloud.CloudProperties;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
@@ -128,8 +128,8 @@ class RuntimeHintsTests {
 
     @Test
     void filesThatAreFoundByNameAreThere() {
-        String version = NodeInfo.class.getPackageName().replace('.', '/') + "/version.properties";
-        assertThat(NodeInfo.class.getClassLoader().getResource(version)).isNotNull();
+        String version = Version.class.getPackageName().replace('.', '/') + "/version.properties";
+        assertThat(Version.class.getClassLoader().getResource(version)).isNotNull();
         assertHint(RuntimeHintsPredicates.resource().forResource(version));
         String console = P2pEndpoint.class.getPackageName().replace('.', '/') + "/console";
         assertHint(RuntimeHintsPredicates.resource().forResource(console + "/index.html"));
