@@ -12,6 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -57,6 +61,31 @@ class DispatchTests {
         try (StandardJavaFileManager files = COMPILER.getStandardFileManager(null, null, null)) {
             assertThat(withoutEnd(files.getJavaFileObjectsFromPaths(sources))).isEmpty();
         }
+    }
+
+    /**
+     * Only some outputs leave a {@code NodeMachine}, so no type says which ones its driver must apply. The simulator
+     * knows them: it throws on any other, and its scenarios reach situations that few real nodes do.
+     */
+    @Test
+    void realNodeAppliesEveryOutputThatTheSimulatorDoes() throws IOException {
+        Path simulator = Path.of("../barrel-p2p-test/src/test/java/io/barrel/p2p/test");
+        Set<String> simulated = outputsTestedIn(simulator.resolve("SimOutputs.java"));
+        simulated.addAll(outputsTestedIn(simulator.resolve("SimProtocols.java")));
+        // Of a simulation of HyParView alone.
+        simulated.remove("MembershipOutput.Emit");
+
+        assertThat(simulated).hasSizeGreaterThan(20);
+        assertThat(outputsTestedIn(Path.of("src/main/java/io/barrel/p2p/internal/runtime/engine/NodeDriver.java")))
+                .containsAll(simulated);
+    }
+
+    private static Set<String> outputsTestedIn(Path source) throws IOException {
+        return Pattern.compile("instanceof (\\w+Output[.\\w]*)")
+                .matcher(Files.readString(source))
+                .results()
+                .map(match -> match.group(1))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     @ParameterizedTest
