@@ -61,6 +61,9 @@ final class MemoryAuthentication extends HandshakeDriver {
 
     @Override
     protected void onError(Throwable cause) {
+        if (cause instanceof LinkageError missing) {
+            throw missing;
+        }
         log.atError().setCause(cause).log("The authentication handshake failed here");
     }
 
