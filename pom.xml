@@ -432,15 +432,11 @@
                         <parameter>
                             <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
                             <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                            <!-- Package-private in e3651f1, or inside a class that is, so no program can call them; japicmp reports them all the same. -->
                             <excludes>
+                                <!-- Package-private in e3651f1, or inside a class that is, so no program can call them. -->
                                 <exclude>io.barrel.p2p.spring.boot.cache.CachesDescriptor$Cached</exclude>
-                                <exclude>io.barrel.p2p.spring.boot.map.P2pMaps#P2pMaps(io.barrel.p2p.map.ReplicatedMaps,io.barrel.p2p.spring.boot.method.PayloadWriter,io.barrel.p2p.spring.boot.method.PayloadConverter,io.barrel.p2p.spring.boot.map.MapProperties)</exclude>
-                                <exclude>io.barrel.p2p.schedule.JobStatus#JobStatus(java.lang.String,io.barrel.p2p.schedule.JobState,com.google.protobuf.ByteString,java.util.List)</exclude>
-                                <exclude>io.barrel.p2p.shard.ShardStatus#ShardStatus(java.lang.String,int,java.util.Map,java.util.List)</exclude>
-                                <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.BarrelP2p,java.time.Duration)</exclude>
-                                <exclude>io.barrel.p2p.spring.boot.shedlock.P2pLockProvider#P2pLockProvider(io.barrel.p2p.leader.LeaderElection,java.util.function.Supplier,io.barrel.p2p.spring.boot.shedlock.LockTime,java.time.Duration)</exclude>
-                                <exclude>io.barrel.p2p.schedule.Occurrence#Occurrence(java.lang.String,java.lang.String,java.time.Instant,int,int,com.google.protobuf.ByteString)</exclude>
+                                <exclude>io.barrel.p2p.discovery.FileDiscovery#outdated()</exclude>
+                                <exclude>io.barrel.p2p.schedule.TopicStatus#TopicStatus(java.lang.String,java.util.List,java.util.Collection,java.util.List,long)</exclude>
                                 <!-- Internal. No documented method returns it; only the deprecated StoreStatus.opened takes it, inside a list. -->
                                 <exclude>io.barrel.p2p.replica.ReplicaEntry</exclude>
                                 <!-- For the test kit. No release has documented NodeRuntime, which is below internal. -->
@@ -470,7 +466,8 @@
                         <skipHtmlReport>true</skipHtmlReport>
                         <skipMarkdownReport>true</skipMarkdownReport>
                         <skipXmlReport>true</skipXmlReport>
-                        <skipDiffReport>true</skipDiffReport>
+                        <!-- Without any report, japicmp also fails on members that were package-private. -->
+                        <skipDiffReport>false</skipDiffReport>
                     </configuration>
                 </plugin>
                 <plugin>
