@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes in processes of 256 MiB, as containers have, and more messages than fit. */
-@Tag("long")
+@Tag("pre-release")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SmallHeapTests {
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A thousand nodes that join through one contact and then lose half of them at once, as in section 5 of the HyParView
  * paper, with 20 seeds. One seed alone is run by {@code -Dsim.seed=7}; a failed test names its seed and what it found.
  */
-@Tag("long")
+@Tag("pre-release")
 class ThousandNodesTests {
 
     private static final int NODES = 1_000;

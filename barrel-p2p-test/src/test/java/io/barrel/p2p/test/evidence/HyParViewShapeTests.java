@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The experiments of the HyParView paper at a tenth of its size: the shape of its results, not its figures. */
-@Tag("long")
+@Tag("pre-release")
 class HyParViewShapeTests {
 
     private static final int NODES = 1_000;

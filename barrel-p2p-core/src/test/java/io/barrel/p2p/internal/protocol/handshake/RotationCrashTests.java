@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** A crash between any two steps leaves the old or the new pair, never a mix, a permissive file or a leftover. */
-@Tag("long")
+@Tag("pre-release")
 class RotationCrashTests {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-03-01T12:00:00Z"), ZoneOffset.UTC);
