@@ -48,6 +48,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,8 +98,9 @@ final class ReplicatedStates {
         this.links = ports.links();
         this.self = settings.self().node();
         this.hasNeighbours = hasNeighbours;
-        this.hasPeers =
-                () -> roster.view().count(MemberStatus.ALIVE) + roster.view().count(MemberStatus.SUSPECT) > 1;
+        IntSupplier members =
+                () -> roster.view().count(MemberStatus.ALIVE) + roster.view().count(MemberStatus.SUSPECT);
+        this.hasPeers = () -> members.getAsInt() > 1;
         if (settings.withRoster()) {
             add(new RevocationReplica(
                     ports.revocations(), settings.replica(), ports.random(), outputsOf(RevocationReplica.NAME)));
@@ -109,7 +111,8 @@ final class ReplicatedStates {
                     time::millis,
                     time::isTooFarAhead,
                     node -> liveness(roster, ports, node),
-                    ports.random());
+                    ports.random(),
+                    members);
             StatePorts of = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
             ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);

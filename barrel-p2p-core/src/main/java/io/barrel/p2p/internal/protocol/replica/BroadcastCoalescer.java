@@ -5,12 +5,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
-/** Batches the entries that this node writes to a replica, so that many writes need few broadcasts. On the loop. */
+/**
+ * Batches the entries that this node writes to a replica together, or faster than a rate. The rate is that of a token
+ * bucket. Every member handles every broadcast, so it falls as the cluster grows. On the loop.
+ */
 public final class BroadcastCoalescer {
 
-    /** The minimum interval between two throttled flushes, which is the longest that an entry waits. */
-    public static final long INTERVAL_MILLIS = 20;
+    /** How many throttled flushes may follow each other without a pause: the size of the bucket. */
+    public static final int BURST = 8;
+
+    /** The interval between two tokens in a large cluster, which is the longest that an entry waits. */
+    public static final long MAX_INTERVAL_MILLIS = 20;
+
+    /** How many tokens all members of a small cluster together get in a millisecond, at most. */
+    private static final int CLUSTER_RATE = 2;
 
     private static final int MAX_BYTES = 128 << 10;
     private static final int UNLIMITED = Integer.MAX_VALUE;
@@ -41,7 +51,8 @@ public final class BroadcastCoalescer {
     /** By key, or by position if every write is sent. */
     private final Map<Object, ReplicaEntry> pending = new LinkedHashMap<>();
 
-    private long nextFlush = Long.MIN_VALUE;
+    /** When the bucket is full again. */
+    private long fullAt = Long.MIN_VALUE;
 
     /**
      * Creates it without entries.
@@ -62,21 +73,23 @@ public final class BroadcastCoalescer {
     }
 
     /**
-     * Flushes, unless the last throttled flush was less than {@link #INTERVAL_MILLIS} ago and the limit of entries is not reached.
+     * Flushes if a token is left, or the limit of entries is reached.
      *
+     * @param members the size of the cluster
      * @return when to call this again; {@link Long#MAX_VALUE} if no entry is pending
      */
-    public long flushThrottled(long now) {
-        if (!pending.isEmpty() && (now >= nextFlush || pending.size() >= policy.maxEntries)) {
-            nextFlush = now + INTERVAL_MILLIS;
-            flush();
+    public long flushThrottled(long now, IntSupplier members) {
+        if (pending.isEmpty()) {
+            return Long.MAX_VALUE;
         }
-        return pending.isEmpty() ? Long.MAX_VALUE : nextFlush;
-    }
-
-    /** Lets the next throttled flush go ahead without delay. */
-    public void resetThrottle() {
-        nextFlush = Long.MIN_VALUE;
+        long interval = Math.min(1 + members.getAsInt() / CLUSTER_RATE, MAX_INTERVAL_MILLIS);
+        long nextToken = Math.max(fullAt, now) - (BURST - 1) * interval;
+        if (nextToken > now && pending.size() < policy.maxEntries) {
+            return nextToken;
+        }
+        fullAt = Math.min(nextToken, now) + BURST * interval;
+        flush();
+        return Long.MAX_VALUE;
     }
 
     /** Broadcasts the pending entries immediately, in as few broadcasts as the limits permit. */

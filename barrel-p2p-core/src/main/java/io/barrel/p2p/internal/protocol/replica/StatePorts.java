@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param clockIsWrong whether the clock is so far ahead of those of other nodes that they refuse what this one writes
  * @param roster what the roster knows about a member; null if it does not know it
  * @param random the only source of randomness
+ * @param members how many members are alive or suspected, this node included
  */
 public record StatePorts(
         NodeId self,
@@ -26,4 +28,5 @@ public record StatePorts(
         LongSupplier wallMillis,
         BooleanSupplier clockIsWrong,
         Function<NodeId, @Nullable MemberLiveness> roster,
-        RandomGenerator random) {}
+        RandomGenerator random,
+        IntSupplier members) {}

@@ -159,13 +159,13 @@ public final class EvictionReplica implements ReplicatedState {
             wakeAt = Long.MAX_VALUE;
         } else if (input instanceof StateInput.Leaving) {
             left = true;
-            broadcasts.resetThrottle();
+            broadcasts.flush();
         } else if (input instanceof StateInput.KeepTombstones || input instanceof StateInput.Notified) {
             // Evictions are forgotten after a fixed time, and depend on no other replicated state.
         } else {
             throw new UnhandledCaseException(input);
         }
-        long nextFlush = broadcasts.flushThrottled(now);
+        long nextFlush = broadcasts.flushThrottled(now, ports.members());
         if (!received.isEmpty()) {
             effects.emit(new StateOutput.Notify(new EvictionNotice.Received(List.copyOf(received))));
             received.clear();

@@ -386,7 +386,7 @@ public final class MapsReplica extends LwwState implements DurableState {
     }
 
     private void scheduleWakeup(long now) {
-        long next = broadcasts.flushThrottled(now);
+        long next = broadcasts.flushThrottled(now, ports.members());
         long expiry = expiries.nextDeadline();
         if (expiry != Long.MAX_VALUE) {
             long wait = expiry - ports.wallMillis().getAsLong();

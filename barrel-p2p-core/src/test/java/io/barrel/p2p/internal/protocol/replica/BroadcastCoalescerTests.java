@@ -7,6 +7,8 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BroadcastCoalescerTests {
 
@@ -40,35 +42,52 @@ class BroadcastCoalescerTests {
     }
 
     @Test
-    void firstWriteIsSentImmediatelyAndTheNextAfterTheInterval() {
-        BroadcastCoalescer coalescer = coalescer(Policy.MAPS, first);
-        assertThat(coalescer.flushThrottled(100)).isEqualTo(Long.MAX_VALUE);
-        coalescer.add(other);
-        assertThat(coalescer.flushThrottled(119)).isEqualTo(120);
-        assertThat(sent).containsExactly(List.of(first));
-        assertThat(coalescer.flushThrottled(120)).isEqualTo(Long.MAX_VALUE);
-        assertThat(sent).containsExactly(List.of(first), List.of(other));
+    void writesBelowTheRateNeverWait() {
+        BroadcastCoalescer coalescer = coalescer(Policy.MAPS);
+        for (long now = 0; now < 1_000; now += 10) {
+            coalescer.add(first);
+            assertThat(coalescer.flushThrottled(now, () -> 10)).isEqualTo(Long.MAX_VALUE);
+        }
+        assertThat(sent).hasSize(100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 2", "10, 6", "38, 20", "10000, 20"})
+    void writesAfterABurstWaitLongerInALargerCluster(int members, long interval) {
+        BroadcastCoalescer coalescer = afterBurst(Policy.MAPS, members);
+        for (long due = interval; due < 100; due += interval) {
+            coalescer.add(first);
+            coalescer.add(other);
+            assertThat(coalescer.flushThrottled(due - 1, () -> members)).isEqualTo(due);
+            assertThat(sent).isEmpty();
+            assertThat(coalescer.flushThrottled(due, () -> members)).isEqualTo(Long.MAX_VALUE);
+            assertThat(sent).containsExactly(List.of(first, other));
+            sent.clear();
+        }
+    }
+
+    /** One that has used all its tokens at the time 0. */
+    private BroadcastCoalescer afterBurst(Policy policy, int members) {
+        BroadcastCoalescer coalescer = coalescer(policy);
+        for (int i = 0; i < BroadcastCoalescer.BURST; i++) {
+            coalescer.add(first);
+            coalescer.flushThrottled(0, () -> members);
+        }
+        assertThat(sent).hasSize(BroadcastCoalescer.BURST);
+        sent.clear();
+        return coalescer;
     }
 
     @Test
-    void resetEndsTheInterval() {
-        BroadcastCoalescer coalescer = coalescer(Policy.EVICTIONS, first);
-        coalescer.flushThrottled(100);
-        coalescer.add(other);
-        coalescer.resetThrottle();
-        coalescer.flushThrottled(101);
-        assertThat(sent).containsExactly(List.of(first), List.of(other));
-    }
-
-    @Test
-    void fullBatchOfEvictionsDoesNotWait() {
-        BroadcastCoalescer coalescer = coalescer(Policy.EVICTIONS, first);
-        coalescer.flushThrottled(100);
+    void fullBatchOfEvictionsNeitherWaitsNorDelaysTheNext() {
+        BroadcastCoalescer coalescer = afterBurst(Policy.EVICTIONS, 3);
         for (int i = 0; i < 201; i++) {
             coalescer.add(entry("key" + i, 1));
         }
-        coalescer.flushThrottled(101);
-        assertThat(sent).extracting(List::size).containsExactly(1, 200, 1);
+        coalescer.flushThrottled(0, () -> 3);
+        assertThat(sent).extracting(List::size).containsExactly(200, 1);
+        coalescer.add(first);
+        assertThat(coalescer.flushThrottled(0, () -> 3)).isEqualTo(2);
     }
 
     @Test

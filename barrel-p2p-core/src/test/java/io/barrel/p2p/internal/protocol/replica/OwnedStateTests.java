@@ -52,7 +52,8 @@ class OwnedStateTests {
                             () -> WALL,
                             () -> false,
                             node -> new MemberLiveness(INCARNATION, true, false),
-                            new SplittableRandom(1)),
+                            new SplittableRandom(1),
+                            () -> 2),
                     new RecordingEffects<>(outputs::add));
         }
 

@@ -46,7 +46,8 @@ class ClaimReplicaTests {
                     () -> EPOCH,
                     () -> false,
                     roster::get,
-                    new SplittableRandom(1)),
+                    new SplittableRandom(1),
+                    () -> 2),
             (group, before, after) -> List.of(),
             new RecordingEffects<>(outputs::add));
 

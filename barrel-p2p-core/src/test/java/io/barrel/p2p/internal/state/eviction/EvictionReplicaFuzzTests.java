@@ -58,7 +58,8 @@ class EvictionReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports = new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random);
+        StatePorts ports =
+                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2);
         EvictionReplica replica =
                 new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
@@ -69,7 +70,7 @@ class EvictionReplicaFuzzTests {
             replica.handle(input(random, hostile), now);
             check();
         }
-        now += BroadcastCoalescer.INTERVAL_MILLIS;
+        now += BroadcastCoalescer.MAX_INTERVAL_MILLIS;
         replica.handle(new StateInput.WakeUp(), now);
         check();
         assertThat(unpublished).isEmpty();

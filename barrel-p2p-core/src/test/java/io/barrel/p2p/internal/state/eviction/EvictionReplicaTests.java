@@ -46,8 +46,8 @@ class EvictionReplicaTests {
 
     private EvictionReplica replica() {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports =
-                new StatePorts(SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1));
+        StatePorts ports = new StatePorts(
+                SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1), () -> 2);
         return new EvictionReplica(
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
     }
@@ -76,21 +76,29 @@ class EvictionReplicaTests {
                 .toList();
     }
 
+    /** Evicts as often as is possible without a wait. */
+    private void burst(String key) {
+        for (int i = 0; i < BroadcastCoalescer.BURST; i++) {
+            assertThat(broadcasts(evict(key))).containsExactly(1);
+        }
+    }
+
     @Test
-    void firstEvictionGoesOutAtOnceAndThoseThatFollowTogether() {
-        assertThat(broadcasts(evict("a"))).containsExactly(1);
+    void evictionsGoOutAtOnceAndThoseBeyondTheRateTogether() {
+        burst("a");
         assertThat(broadcasts(evict("b"))).isEmpty();
-        assertThat(outputs).contains(new StateOutput.ScheduleWakeUp(BroadcastCoalescer.INTERVAL_MILLIS));
+        assertThat(outputs).contains(new StateOutput.ScheduleWakeUp(2));
         assertThat(broadcasts(evict("c"))).isEmpty();
         assertThat(broadcasts(evict("c"))).isEmpty();
-        assertThat(broadcasts(advance(Duration.ofMillis(20)))).containsExactly(2);
+        assertThat(broadcasts(advance(Duration.ofMillis(2)))).containsExactly(2);
         assertThat(broadcasts(advance(Duration.ofMillis(20)))).isEmpty();
         assertThat(broadcasts(evict("d"))).containsExactly(1);
     }
 
     @Test
     void tooManyEvictionsBecomeOneOfTheWholeCache() {
-        for (int i = 0; i < 3 * MAX_ENTRIES; i++) {
+        burst("key-0");
+        for (int i = 1; i < 3 * MAX_ENTRIES; i++) {
             evict("key-" + i);
         }
         assertThat(replica.size()).isEqualTo(MAX_ENTRIES + 1);
@@ -154,7 +162,7 @@ class EvictionReplicaTests {
 
     @Test
     void nodeThatLeftRefusesEvictionsAndFlushesPendingOnes() {
-        evict("a");
+        burst("a");
         evict("b");
         assertThat(broadcasts(handle(new StateInput.Leaving()))).containsExactly(1);
         assertThat(evict("c"))

@@ -63,7 +63,8 @@ class MapsReplicaTests {
                     () -> EPOCH + now,
                     () -> false,
                     roster::get,
-                    new Random(1));
+                    new Random(1),
+                    () -> 2);
             this.replica = new MapsReplica(
                     ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add));
             roster.put(this.name, new MemberLiveness(INCARNATION, true, false));
@@ -198,9 +199,9 @@ class MapsReplicaTests {
         for (int i = 0; i < 100; i++) {
             one.put("beta", "v" + i);
         }
-        assertThat(one.broadcasts).isEqualTo(1);
-        advance(Duration.ofMillis(BroadcastCoalescer.INTERVAL_MILLIS));
-        assertThat(one.broadcasts).isEqualTo(2);
+        assertThat(one.broadcasts).isEqualTo(BroadcastCoalescer.BURST);
+        advance(Duration.ofMillis(2));
+        assertThat(one.broadcasts).isEqualTo(BroadcastCoalescer.BURST + 1);
         other.receiveFrom(one);
         assertThat(other.get("beta")).isEqualTo("v99");
     }

@@ -61,7 +61,8 @@ class ReminderSchedulerTests {
             this::wall,
             () -> false,
             node -> null,
-            new Random(1));
+            new Random(1),
+            () -> 2);
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -78,7 +78,8 @@ class ScheduleReplicaTests {
             this::wall,
             () -> false,
             node -> node.equals(UNKNOWN) ? null : new MemberLiveness(1, false, false, true),
-            new Random(1));
+            new Random(1),
+            () -> 2);
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -47,7 +47,8 @@ class ServiceReplicaTests {
                     () -> wall,
                     () -> false,
                     roster::get,
-                    new SplittableRandom(1)),
+                    new SplittableRandom(1),
+                    () -> 2),
             new RecordingEffects<>(outputs::add));
 
     private static long timestamp(long millis) {

@@ -72,7 +72,8 @@ class FinishedReminders {
                     () -> EPOCH + now,
                     () -> false,
                     node -> null,
-                    new SplittableRandom(id.hashCode()));
+                    new SplittableRandom(id.hashCode()),
+                    () -> 2);
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
                     name,
