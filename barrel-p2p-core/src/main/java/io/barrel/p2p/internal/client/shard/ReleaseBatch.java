@@ -6,17 +6,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Hands over partitions that are released at about the same time with one claim. A claim for each partition would keep
- * the loops of all nodes busy, and the partitions without an owner meanwhile. Any thread.
+ * Hands over a released partition at once, and those that follow soon after with one claim. A claim for each partition
+ * would keep the loops of all nodes busy, and the partitions without an owner meanwhile. Any thread.
  */
 final class ReleaseBatch {
 
-    /** How long the first partition waits for others. */
-    private static final long DELAY_MILLIS = 50;
+    /** The least time between two claims, in milliseconds. */
+    private static final long INTERVAL_MILLIS = 50;
 
     private final String group;
     private final Claims claims;
     private final Map<Integer, Fence> released = new HashMap<>();
+    private boolean throttled;
 
     ReleaseBatch(String group, Claims claims) {
         this.group = group;
@@ -25,19 +26,24 @@ final class ReleaseBatch {
 
     /** The listener has finished with a partition. */
     synchronized void add(int partition, Fence fence) {
-        if (released.isEmpty()) {
-            claims.schedule(DELAY_MILLIS, this::flush);
-        }
         released.put(partition, fence);
+        if (!throttled) {
+            flush();
+        }
     }
 
     /** The node starts. Its stop has handed over what was left, and has dropped the timer. */
     synchronized void clear() {
+        throttled = false;
         released.clear();
     }
 
     private synchronized void flush() {
-        claims.released(group, released);
-        released.clear();
+        throttled = !released.isEmpty();
+        if (throttled) {
+            claims.released(group, released);
+            released.clear();
+            claims.schedule(INTERVAL_MILLIS, this::flush);
+        }
     }
 }
