@@ -32,7 +32,8 @@ public final class MockMaps {
         given(maps.maps()).willReturn(List.of(status));
         given(maps.map(any(), any(), any())).willReturn(flags);
         given(maps.map(any(), any(), any(), any())).willReturn(flags);
-        given(flags.snapshot()).willReturn(Map.of("beta".getBytes(StandardCharsets.UTF_8), "true"));
+        given(flags.snapshot())
+                .willReturn(Map.of("beta".getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8.encode("true")));
         given(flags.put(any(), any())).willReturn(CompletableFuture.completedStage(null));
         given(flags.remove(any())).willReturn(CompletableFuture.completedStage(null));
     }

@@ -95,8 +95,8 @@ public final class EndpointConfiguration {
     @Bean
     @ConditionalOnMissingBean
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
-    PostedParametersAdvisor p2pPostedParameters() {
-        return new PostedParametersAdvisor();
+    WebRequestAdvisor p2pWebRequestAdvisor() {
+        return new WebRequestAdvisor();
     }
 
     /** In each context that has endpoints: a post-processor only processes beans of its own context. */

@@ -1,13 +1,14 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import static org.springframework.boot.actuate.endpoint.annotation.Selector.Match.ALL_REMAINING;
+
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -18,7 +19,8 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 import org.springframework.util.MimeType;
 
 /**
- * The paths of the {@code p2p} endpoint (docs/reference/endpoint.md). Two operations share the shape {@code POST /p2p/{section}/{name}}:
+ * The paths of the {@code p2p} endpoint (docs/reference/endpoint.md). Each operation has the whole path as its only
+ * selector: after another selector, Spring MVC and WebFlux disagree on which segments remain. There are two for POST:
  * one takes JSON and is chosen by the request's content type, the other takes neither body nor content type.
  */
 @EndpointWebExtension(endpoint = P2pEndpoint.class)
@@ -53,52 +55,49 @@ class P2pEndpointWebExtension {
         return summary.summary(operators, caller);
     }
 
-    /** {@code GET /p2p/{section}}, or {@code GET /p2p/{section}?name=…} for an entry whose name cannot be part of a path. */
+    /** {@code GET} of a section or of one of its entries; the files of the console are a section too. */
     @ReadOperation
-    public WebEndpointResponse<OperationResponseBody> section(@Selector String section, @Nullable String name) {
-        return respond(() -> name == null ? operations.section(section) : operations.entry(section, name));
+    public WebEndpointResponse<?> read(@Selector(match = ALL_REMAINING) WebRequestArguments path) {
+        return respond(() -> {
+            String rest = path.rest();
+            Optional<WebEndpointResponse<Object>> file =
+                    rest != null && path.section().equals(P2pConsole.SECTION) ? console.file(rest) : Optional.empty();
+            return file.isPresent() ? file.get() : call(OperationType.READ, path, path.parameters());
+        });
     }
 
-    /** {@code GET /p2p/{section}/{name}}, where the name may have slashes; the files of the console are a section too. */
-    @ReadOperation
-    public WebEndpointResponse<?> entry(
-            @Selector String section, @Selector(match = Selector.Match.ALL_REMAINING) String... segments) {
-        // WebFlux counts the section among the remaining segments.
-        boolean counted = segments.length > 1 && segments[0].equals(section);
-        String name = String.join("/", Arrays.asList(segments).subList(counted ? 1 : 0, segments.length));
-        Optional<WebEndpointResponse<Object>> file =
-                section.equals(P2pConsole.SECTION) ? console.file(name) : Optional.empty();
-        return file.isPresent() ? file.get() : respond(() -> operations.entry(section, name));
-    }
-
-    /** {@code POST /p2p/{section}/{name}} without a body. */
+    /** {@code POST} without a body. Any page can make a browser send that, so the query may only name the entry. */
     @WriteOperation
-    public WebEndpointResponse<OperationResponseBody> operate(@Selector String section, @Selector String name) {
-        return respond(() -> operations.operate(section, name, Map.of()));
+    public WebEndpointResponse<?> write(@Selector(match = ALL_REMAINING) WebRequestArguments path) {
+        return respond(() -> call(OperationType.WRITE, path, path.nameOnly()));
     }
 
-    /** {@code POST /p2p/{section}/{name}} with a JSON object. */
+    /** {@code POST} with a JSON object. A parameter that is no selector makes Spring Boot accept a body. */
     @WriteOperation
-    public WebEndpointResponse<OperationResponseBody> operateWith(
-            @Selector String section, @Selector String name, PostedParameters parameters) {
-        return respond(() -> operations.operate(section, name, parameters.values()));
+    public WebEndpointResponse<?> writeJson(
+            @Selector(match = ALL_REMAINING) WebRequestArguments path, WebRequestArguments body) {
+        return respond(() -> call(OperationType.WRITE, path, body.parameters()));
     }
 
-    /** {@code DELETE /p2p/{section}/{name}}. */
+    /** {@code DELETE} of an entry. */
     @DeleteOperation
-    public WebEndpointResponse<OperationResponseBody> delete(@Selector String section, @Selector String name) {
-        return respond(() -> operations.remove(section, name));
+    public WebEndpointResponse<?> delete(@Selector(match = ALL_REMAINING) WebRequestArguments path) {
+        return respond(() -> call(OperationType.DELETE, path, path.nameOnly()));
     }
 
-    private static WebEndpointResponse<OperationResponseBody> respond(Supplier<@Nullable OperationResponseBody> work) {
+    private WebEndpointResponse<?> call(OperationType type, WebRequestArguments path, Map<String, ?> parameters) {
+        OperationResponseBody body = operations.call(type, path.section(), path.rest(), parameters);
+        if (body instanceof Download) {
+            return new WebEndpointResponse<>(body, MimeType.valueOf(Uploads.JSON_LINES));
+        }
+        return body == null
+                ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT)
+                : new WebEndpointResponse<>(body);
+    }
+
+    private static WebEndpointResponse<?> respond(Supplier<WebEndpointResponse<?>> work) {
         try {
-            OperationResponseBody body = work.get();
-            if (body instanceof Download) {
-                return new WebEndpointResponse<>(body, MimeType.valueOf(Uploads.JSON_LINES));
-            }
-            return body == null
-                    ? new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT)
-                    : new WebEndpointResponse<>(body);
+            return work.get();
         } catch (RuntimeException e) {
             P2pOperationException failure = P2pOperationException.of(e);
             return new WebEndpointResponse<>(failure.descriptor(), failure.status());

@@ -24,6 +24,12 @@ public final class P2pManagementConfiguration {
 
     @Bean
     @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
+    AmbiguousPaths.InServlet p2pAmbiguousPaths(ObjectProvider<PathMappedEndpoints> paths) {
+        return new AmbiguousPaths.InServlet(() -> paths.getObject().getPath(P2pEndpoint.ID));
+    }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
     ServletUploads p2pServletUploads(ObjectProvider<PathMappedEndpoints> paths, ObjectProvider<Uploads> uploads) {
         return new ServletUploads(
                 () -> paths.getObject().getPath(P2pEndpoint.ID), uploads.getIfAvailable(Uploads::new));

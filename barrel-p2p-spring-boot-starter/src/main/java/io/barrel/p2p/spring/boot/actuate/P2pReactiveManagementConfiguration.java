@@ -22,4 +22,10 @@ public final class P2pReactiveManagementConfiguration {
         return new ReactiveUploads(
                 () -> paths.getObject().getPath(P2pEndpoint.ID), uploads.getIfAvailable(Uploads::new));
     }
+
+    @Bean
+    @ConditionalOnAvailableEndpoint(endpoint = P2pEndpoint.class, exposure = EndpointExposure.WEB)
+    AmbiguousPaths.InWebFlux p2pAmbiguousPaths(ObjectProvider<PathMappedEndpoints> paths) {
+        return new AmbiguousPaths.InWebFlux(() -> paths.getObject().getPath(P2pEndpoint.ID));
+    }
 }

@@ -37,7 +37,7 @@ final class LeaderContributor implements EndpointContributor {
     @Override
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("leaders", () -> leaders.elections().size());
-        endpoint.section("leaders", () -> LeadersDescriptor.of(leaders.elections()));
+        endpoint.pagedSection("leaders", paging -> LeadersDescriptor.of(leaders.elections(), paging));
         endpoint.entries("leaders/{election}", "leader", this::leader);
         endpoint.operation("leaders/{election}", "resign", this::resign, "abstain");
     }

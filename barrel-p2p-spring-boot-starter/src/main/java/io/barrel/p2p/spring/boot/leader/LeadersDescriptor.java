@@ -2,6 +2,8 @@ package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.leader.Election;
 import io.barrel.p2p.leader.Leader;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging.Page;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -11,16 +13,17 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The elections that a node knows.
  *
- * @param leaders the first {@value #LIMIT}, ordered by name
+ * @param leaders a page of them, by name
  * @param total how many there are
+ * @param matching how many of them match the search
  */
-record LeadersDescriptor(List<Led> leaders, int total) implements OperationResponseBody {
+record LeadersDescriptor(List<Led> leaders, int total, int matching) implements OperationResponseBody {
 
     private static final int LIMIT = 1000;
 
-    static LeadersDescriptor of(List<Election> elections) {
-        return new LeadersDescriptor(
-                elections.stream().limit(LIMIT).map(Led::of).toList(), elections.size());
+    static LeadersDescriptor of(List<Election> elections, Paging paging) {
+        Page<Led> page = paging.search(elections.stream(), Election::name, Led::of);
+        return new LeadersDescriptor(page.rows(), elections.size(), page.matching());
     }
 
     /**

@@ -18,6 +18,6 @@ final class ShardContributor implements EndpointContributor {
     @Override
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("shards", () -> shards.groups().size());
-        endpoint.section("shards", () -> ShardsDescriptor.of(shards.groups()));
+        endpoint.pagedSection("shards", paging -> ShardsDescriptor.of(shards.groups(), paging));
     }
 }

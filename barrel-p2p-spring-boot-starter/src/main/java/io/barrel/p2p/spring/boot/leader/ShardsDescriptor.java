@@ -1,6 +1,8 @@
 package io.barrel.p2p.spring.boot.leader;
 
 import io.barrel.p2p.shard.ShardStatus;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging.Page;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -8,15 +10,17 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The groups of partitions that a node knows.
  *
- * @param shards the first {@value #LIMIT}, ordered by name
+ * @param shards a page of them, by name
  * @param total how many there are
+ * @param matching how many of them match the search
  */
-record ShardsDescriptor(List<Group> shards, int total) implements OperationResponseBody {
+record ShardsDescriptor(List<Group> shards, int total, int matching) implements OperationResponseBody {
 
     private static final int LIMIT = 1000;
 
-    static ShardsDescriptor of(List<ShardStatus> groups) {
-        return new ShardsDescriptor(groups.stream().limit(LIMIT).map(Group::of).toList(), groups.size());
+    static ShardsDescriptor of(List<ShardStatus> groups, Paging paging) {
+        Page<Group> page = paging.search(groups.stream(), ShardStatus::name, Group::of);
+        return new ShardsDescriptor(page.rows(), groups.size(), page.matching());
     }
 
     /**

@@ -13,10 +13,9 @@ import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
 import io.barrel.p2p.spring.boot.internal.method.RawPayload;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -27,17 +26,16 @@ import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 @RegisterReflectionForBinding({MapsDescriptor.class, MapsDescriptor.Content.class, MapsDescriptor.Change.class})
 final class MapContributor implements EndpointContributor {
 
-    /** Human-readable text: invalid bytes become replacement characters. */
-    private static final MapFormat<String> SHOWN = new MapFormat<>() {
-
+    /** Values as views of the node's bytes, so that only those on the page are copied. */
+    private static final MapFormat<ByteBuffer> UNREAD = new MapFormat<>() {
         @Override
-        public ByteBuffer write(String text) {
-            return StandardCharsets.UTF_8.encode(text);
+        public ByteBuffer write(ByteBuffer bytes) {
+            return bytes;
         }
 
         @Override
-        public String read(ByteBuffer bytes) {
-            return StandardCharsets.UTF_8.decode(bytes).toString();
+        public ByteBuffer read(ByteBuffer bytes) {
+            return bytes;
         }
     };
 
@@ -63,27 +61,27 @@ final class MapContributor implements EndpointContributor {
     @Override
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("maps", () -> maps.maps().size());
-        endpoint.section("maps", () -> MapsDescriptor.of(maps.maps()));
-        endpoint.entries("maps/{map}", "map", this::content);
+        endpoint.pagedSection("maps", paging -> MapsDescriptor.of(maps.maps(), paging));
+        endpoint.pagedEntries("maps/{map}", "map", "findKeys", this::content, "key");
         endpoint.operation("maps/{map}", "changeMap", this::change, "key", "value", "remove");
     }
 
-    private MapsDescriptor.Content content(String name) {
+    private MapsDescriptor.Content content(OperationCall call) {
+        String name = call.entry();
         if (maps.maps().stream().noneMatch(map -> map.name().equals(name))) {
             throw absent(
                     node, "unknown_map", "There is nothing in a map '" + P2pOperationException.sanitize(name) + "'.");
         }
         // Keys as bytes: the node would index those of another format.
-        Map<String, String> entries = new HashMap<>();
-        maps.map(name, MapFormat.BYTES, SHOWN)
-                .snapshot()
-                .forEach((key, value) -> entries.put(new String(key, StandardCharsets.UTF_8), value));
-        return MapsDescriptor.Content.of(name, entries, properties.showValues());
+        Map<byte[], ByteBuffer> entries =
+                maps.map(name, MapFormat.BYTES, UNREAD).snapshot();
+        return MapsDescriptor.Content.of(
+                name, entries, call.optionalKey("key"), Paging.of(call), properties.showValues());
     }
 
     private MapsDescriptor.Change change(OperationCall call) {
         String name = call.entry();
-        String key = call.required("key");
+        String key = call.requiredKey("key");
         String value = call.optional("value");
         boolean remove = Boolean.parseBoolean(call.optional("remove"));
         if (remove == (value != null)) {

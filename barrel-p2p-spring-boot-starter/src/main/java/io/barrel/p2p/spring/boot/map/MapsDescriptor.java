@@ -1,23 +1,29 @@
 package io.barrel.p2p.spring.boot.map;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barrel.p2p.map.MapStatus;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging.Page;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 
 /**
  * The maps in which a node knows entries.
  *
- * @param maps the first {@value #LIMIT} by name
+ * @param maps a page of them, by name
  * @param total how many there are
+ * @param matching how many of them match the search
  */
-record MapsDescriptor(List<Summary> maps, int total) implements OperationResponseBody {
+record MapsDescriptor(List<Summary> maps, int total, int matching) implements OperationResponseBody {
 
-    private static final int LIMIT = 1000;
-
-    static MapsDescriptor of(List<MapStatus> maps) {
-        return new MapsDescriptor(maps.stream().limit(LIMIT).map(Summary::of).toList(), maps.size());
+    static MapsDescriptor of(List<MapStatus> maps, Paging paging) {
+        Page<Summary> page = paging.search(maps.stream(), MapStatus::name, Summary::of);
+        return new MapsDescriptor(page.rows(), maps.size(), page.matching());
     }
 
     /**
@@ -37,19 +43,29 @@ record MapsDescriptor(List<Summary> maps, int total) implements OperationRespons
     /**
      * What is in a map.
      *
-     * @param entries the first {@value #LIMIT} by key
+     * @param entries a page of them, by key
      * @param total how many there are
+     * @param matching how many of them match the search and the key
+     * @param valuesShown false if the values are asterisks
      */
-    public record Content(String map, List<Entry> entries, int total) implements OperationResponseBody {
+    public record Content(String map, List<Entry> entries, int total, int matching, boolean valuesShown)
+            implements OperationResponseBody {
 
-        static Content of(String map, Map<String, String> entries, boolean showValues) {
-            List<Entry> first = entries.entrySet().stream()
-                    .sorted(Map.Entry.comparingByKey())
-                    .limit(LIMIT)
-                    .map(entry ->
-                            new Entry(entry.getKey(), showValues ? entry.getValue() : SanitizableData.SANITIZED_VALUE))
-                    .toList();
-            return new Content(map, first, entries.size());
+        /** Describes the entries whose key matches, and is {@code key} unless that is null. */
+        static Content of(
+                String map, Map<byte[], ByteBuffer> entries, @Nullable String key, Paging paging, boolean showValues) {
+            Page<Entry> page = paging.page(
+                    entries.entrySet().stream()
+                            .map(entry -> Map.entry(new String(entry.getKey(), UTF_8), entry.getValue()))
+                            .filter(entry ->
+                                    (key == null || key.equals(entry.getKey())) && paging.matches(entry.getKey()))
+                            .sorted(Map.Entry.comparingByKey()),
+                    entry -> new Entry(
+                            entry.getKey(),
+                            showValues
+                                    ? UTF_8.decode(entry.getValue().duplicate()).toString()
+                                    : SanitizableData.SANITIZED_VALUE));
+            return new Content(map, page.rows(), entries.size(), page.matching(), showValues);
         }
     }
 
@@ -61,7 +77,7 @@ record MapsDescriptor(List<Summary> maps, int total) implements OperationRespons
     public record Change(String map, String key, String change) implements OperationResponseBody {}
 
     /**
-     * A key and its value, as text.
+     * A key and its value, as text: bytes that are not UTF-8 become replacement characters.
      *
      * @param value asterisks, unless barrel.p2p.map.show-values is set
      */

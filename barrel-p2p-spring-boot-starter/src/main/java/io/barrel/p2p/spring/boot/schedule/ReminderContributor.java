@@ -6,13 +6,18 @@ import static io.barrel.p2p.spring.boot.internal.endpoint.NodeCalls.whileRunning
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.schedule.Cancelled;
+import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /** Shows pending reminders, and lets an operator cancel them, fire them at once or interrupt their handlers. */
@@ -36,24 +41,41 @@ final class ReminderContributor implements EndpointContributor {
     @Override
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("reminders", () -> reminders.topics().size());
-        endpoint.section("reminders", () -> RemindersDescriptor.of(reminders));
-        endpoint.entries("reminders/{topic}", "reminder", this::topic);
+        endpoint.pagedSection("reminders", paging -> RemindersDescriptor.of(reminders, paging));
+        endpoint.pagedEntries("reminders/{topic}", "reminder", "findReminders", this::topic, "reminder", "state");
         endpoint.operation("reminders/{topic}", "changeReminder", this::change, "reminder", "change");
     }
 
-    private RemindersDescriptor.Content topic(String topic) {
+    private RemindersDescriptor.Content topic(OperationCall call) {
+        String topic = call.entry();
         if (!reminders.topics().contains(topic)) {
             throw absent(
                     node,
                     "unknown_topic",
                     "There are no reminders of a topic '" + P2pOperationException.sanitize(topic) + "'.");
         }
-        return RemindersDescriptor.Content.of(topic, reminders);
+        String name = call.optionalKey("reminder");
+        Predicate<ReminderStatus> filter = inState(call.optional("state"))
+                .and(reminder -> name == null || reminder.name().equals(name));
+        return RemindersDescriptor.Content.of(topic, reminders, filter, Paging.of(call));
+    }
+
+    private static Predicate<ReminderStatus> inState(@Nullable String state) {
+        return switch (Objects.requireNonNullElse(state, "")) {
+            case "" -> reminder -> true;
+            case "failed" -> ReminderStatus::isFailed;
+            case "overdue" -> ReminderStatus::isOverdue;
+            case "overrunning" -> ReminderStatus::isOverrunning;
+            case "running" -> reminder -> reminder.runningAt().isPresent();
+            default ->
+                throw P2pOperationException.badRequest(
+                        "malformed_input", "'state' must be 'failed', 'overdue', 'overrunning' or 'running'.");
+        };
     }
 
     private RemindersDescriptor.Change change(OperationCall call) {
         String topic = call.entry();
-        String name = call.required("reminder");
+        String name = call.requiredKey("reminder");
         String change = call.required("change");
         return whileRunning(node, () -> {
             if (!apply(topic, name, change)) {

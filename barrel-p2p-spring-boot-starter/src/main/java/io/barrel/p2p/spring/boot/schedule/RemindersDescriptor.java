@@ -3,32 +3,32 @@ package io.barrel.p2p.spring.boot.schedule;
 import io.barrel.p2p.schedule.ReminderStatus;
 import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.schedule.TopicStatus;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging.Page;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * The topics of reminders that a node knows.
  *
- * @param topics the first {@value #LIMIT} by name
+ * @param topics a page of them, by name
  * @param total how many there are
+ * @param matching how many of them match the search
  */
-record RemindersDescriptor(List<Topic> topics, int total) implements OperationResponseBody {
+record RemindersDescriptor(List<Topic> topics, int total, int matching) implements OperationResponseBody {
 
     private static final int LIMIT = 1000;
 
-    static RemindersDescriptor of(Reminders reminders) {
+    static RemindersDescriptor of(Reminders reminders, Paging paging) {
         Set<String> topics = reminders.topics();
-        return new RemindersDescriptor(
-                topics.stream()
-                        .limit(LIMIT)
-                        .map(topic -> Topic.of(reminders.status(topic)))
-                        .toList(),
-                topics.size());
+        Page<Topic> page = paging.search(topics.stream(), topic -> topic, topic -> Topic.of(reminders.status(topic)));
+        return new RemindersDescriptor(page.rows(), topics.size(), page.matching());
     }
 
     private static List<String> names(List<NodeId> nodes) {
@@ -69,30 +69,39 @@ record RemindersDescriptor(List<Topic> topics, int total) implements OperationRe
     /**
      * The reminders of a topic, without their payloads.
      *
-     * @param reminders the first {@value #LIMIT}: those that were abandoned, then the others in firing order
+     * @param reminders a page of them: those that were abandoned, then the others in firing order
      * @param total how many there are
+     * @param matching how many of them match the search and the filter
      * @param lastRuns the last times that a handler ended, the latest first
      */
     public record Content(
-            String topic, List<String> nodes, List<Entry> reminders, int total, List<SchedulesDescriptor.Run> lastRuns)
+            String topic,
+            List<String> nodes,
+            List<Entry> reminders,
+            int total,
+            int matching,
+            List<SchedulesDescriptor.Run> lastRuns)
             implements OperationResponseBody {
 
         private static final Comparator<ReminderStatus> URGENT_FIRST = Comparator.comparing(
                         ReminderStatus::isFailed, Comparator.reverseOrder())
                 .thenComparing(reminder -> reminder.next().orElse(Instant.MAX));
 
-        static Content of(String topic, Reminders reminders) {
+        static Content of(String topic, Reminders reminders, Predicate<ReminderStatus> filter, Paging paging) {
             List<ReminderStatus> all = reminders.list(topic);
             TopicStatus status = reminders.status(topic);
+            Page<Entry> page = paging.page(
+                    all.stream()
+                            .filter(filter)
+                            .filter(reminder -> paging.matches(reminder.name()))
+                            .sorted(URGENT_FIRST),
+                    Entry::of);
             return new Content(
                     topic,
                     names(status.nodes()),
-                    all.stream()
-                            .sorted(URGENT_FIRST)
-                            .limit(LIMIT)
-                            .map(Entry::of)
-                            .toList(),
+                    page.rows(),
                     all.size(),
+                    page.matching(),
                     status.lastRuns().stream()
                             .map(SchedulesDescriptor.Run::ofReminder)
                             .toList());

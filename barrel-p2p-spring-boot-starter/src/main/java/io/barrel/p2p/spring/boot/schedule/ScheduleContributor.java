@@ -32,7 +32,7 @@ final class ScheduleContributor implements EndpointContributor {
     @Override
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("schedules", () -> schedules.jobs().size());
-        endpoint.section("schedules", () -> SchedulesDescriptor.of(schedules.jobs()));
+        endpoint.pagedSection("schedules", paging -> SchedulesDescriptor.of(schedules.jobs(), paging));
         endpoint.entries("schedules/{job}", "schedule", this::job);
         endpoint.operation("schedules/{job}", "changeJob", this::change, "change");
     }

@@ -2,6 +2,8 @@ package io.barrel.p2p.spring.boot.schedule;
 
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.JobStatus;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging;
+import io.barrel.p2p.spring.boot.internal.endpoint.Paging.Page;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 import java.util.List;
@@ -11,16 +13,17 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * The jobs that a node knows.
  *
- * @param schedules the first {@value #LIMIT}, ordered by name
+ * @param schedules a page of them, by name
  * @param total how many there are
+ * @param matching how many of them match the search
  */
-record SchedulesDescriptor(List<Scheduled> schedules, int total) implements OperationResponseBody {
+record SchedulesDescriptor(List<Scheduled> schedules, int total, int matching) implements OperationResponseBody {
 
     private static final int LIMIT = 1000;
 
-    static SchedulesDescriptor of(List<JobStatus> jobs) {
-        return new SchedulesDescriptor(
-                jobs.stream().limit(LIMIT).map(Scheduled::of).toList(), jobs.size());
+    static SchedulesDescriptor of(List<JobStatus> jobs, Paging paging) {
+        Page<Scheduled> page = paging.search(jobs.stream(), JobStatus::name, Scheduled::of);
+        return new SchedulesDescriptor(page.rows(), jobs.size(), page.matching());
     }
 
     /**

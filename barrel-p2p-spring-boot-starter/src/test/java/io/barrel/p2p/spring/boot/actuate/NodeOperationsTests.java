@@ -3,6 +3,9 @@ package io.barrel.p2p.spring.boot.actuate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.schedule.Reminders;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -12,8 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -133,6 +141,54 @@ class NodeOperationsTests {
         assertThat(node().json("/p2p").path("node").path("state").asString()).isEqualTo("left");
         assertThat(node().json("/p2p").path("views").path("active").isEmpty()).isTrue();
         await().atMost(PATIENCE).until(() -> !readOnly().sees(node()));
+    }
+
+    @Test
+    void keysAreSearchedAndPaged() {
+        Map<String, String> entries = new HashMap<>();
+        IntStream.range(1_000, 2_100).forEach(i -> entries.put("Key-" + i, "secret"));
+        readOnly()
+                .node()
+                .maps()
+                .map("many", MapFormat.TEXT, MapFormat.TEXT)
+                .putAll(entries)
+                .toCompletableFuture()
+                .join();
+
+        JsonNode page = readOnly().json("/p2p/maps/many?search=kEY-20&offset=98&limit=5");
+
+        assertThat(page).hasToString("""
+        {"map":"many","entries":[{"key":"Key-2098","value":"******"},{"key":"Key-2099","value":"******"}],\
+        "total":1100,"matching":100,"valuesShown":false}""");
+        assertThat(readOnly().json("/p2p/maps/many").path("entries")).hasSize(1_000);
+        assertThat(readOnly().json("/p2p/maps/many?search=secret").path("entries"))
+                .isEmpty();
+        assertThat(readOnly().json("/p2p/maps/many?key=Key-20").path("entries")).isEmpty();
+        assertThat(readOnly().json("/p2p/maps?search=few")).hasToString("{\"maps\":[],\"total\":1,\"matching\":0}");
+        for (String query : List.of("limit=1001", "offset=-1", "offset=9999999999", "limit=1&limit=2")) {
+            assertFailure(readOnly().send("GET", "/p2p/maps/many?" + query, null), 400, "malformed_input");
+        }
+    }
+
+    @Test
+    void remindersAreSearchedFilteredAndPaged() {
+        Reminders reminders = readOnly().node().reminders();
+        Instant now = Instant.now();
+        Map.of("order-1", 3, "order-2", 2, "order-3", 1, "trial-1", -1)
+                .forEach((name, days) -> reminders
+                        .schedule("t", name, Reminder.at(now.plus(Duration.ofDays(days))))
+                        .toCompletableFuture()
+                        .join());
+
+        assertThat(reminders("search=order&offset=1")).containsExactly("order-2", "order-1");
+        assertThat(reminders("limit=2")).containsExactly("trial-1", "order-3");
+        assertThat(reminders("state=overdue")).containsExactly("trial-1");
+        assertThat(reminders("reminder=order-2")).containsExactly("order-2");
+        assertFailure(readOnly().send("GET", "/p2p/reminders/t?state=late", null), 400, "malformed_input");
+    }
+
+    private List<String> reminders(String query) {
+        return readOnly().json("/p2p/reminders/t?" + query).path("reminders").findValuesAsString("reminder");
     }
 
     private HttpResponse<String> join(String contact) {

@@ -141,19 +141,19 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
                  "instances": [{"node": "orders@b", "since": "2026-01-02T03:04:05Z", "metadata": {"zone": "eu"}}]}""";
         assertJson(get("/services"), "{'services': [" + prices + "], 'total': 1}");
         assertJson(get("/services/prices"), prices);
-        assertJson(get("/leaders"), "{'leaders': [" + ROLLUP + ", " + REPORTS + "], 'total': 2}");
+        assertJson(get("/leaders"), "{'leaders': [" + ROLLUP + ", " + REPORTS + "], 'total': 2, 'matching': 2}");
         assertJson(get("/leaders/shop/reports"), REPORTS);
         assertJson(get("/shards"), """
                 {"shards": [{"group": "orders", "partitions": 16, "owners": [{"node": "orders@a", "partitions": 15}],
                              "unowned": 1, "conflicting": ["orders@c"], "acquiring": 2, "failed": [7]}],
-                 "total": 1}""");
-        assertJson(get("/schedules"), "{'schedules': [" + INVOICES.formatted("") + "], 'total': 1}");
+                 "total": 1, "matching": 1}""");
+        assertJson(get("/schedules"), "{'schedules': [" + INVOICES.formatted("") + "], 'total': 1, 'matching': 1}");
         assertJson(get("/schedules/invoices"), INVOICES.formatted(INVOICES_RAN));
         assertJson(get("/reminders"), """
                 {"topics": [{"topic": "trial-ends", "nodes": ["orders@b"], "waiting": 1, "overdue": 0, "failed": 0,
                              "overrunning": 0,
                              "next": "2026-01-02T03:04:05Z"}],
-                 "total": 1}""");
+                 "total": 1, "matching": 1}""");
         assertJson(get("/reminders/trial-ends"), """
                 {"topic": "trial-ends", "nodes": ["orders@b"],
                  "reminders": [
@@ -162,13 +162,15 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
                     "lastRun": {"scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@c",
                                 "startedAt": "2026-01-02T03:04:05Z", "tookMillis": 1500, "attempt": 2,
                                 "error": "no paper", "givenUp": false}}],
-                 "total": 1,
+                 "total": 1, "matching": 1,
                  "lastRuns": [
                    {"reminder": "alice", "scheduledFor": "2026-01-02T03:04:05Z", "node": "orders@c",
                     "startedAt": "2026-01-02T03:04:05Z", "tookMillis": 1500, "attempt": 2, "error": "no paper",
                     "givenUp": false}]}""");
-        assertJson(get("/maps"), "{'maps': [{'map': 'flags', 'entries': 1, 'hidden': 2}], 'total': 1}");
-        assertJson(get("/maps/flags"), "{'map': 'flags', 'entries': [{'key': 'beta', 'value': '******'}], 'total': 1}");
+        assertJson(get("/maps"), "{'maps': [{'map': 'flags', 'entries': 1, 'hidden': 2}], 'total': 1, 'matching': 1}");
+        assertJson(
+                get("/maps/flags"),
+                "{'map': 'flags', 'entries': [{'key': 'beta', 'value': '******'}], 'total': 1, 'matching': 1, 'valuesShown': false}");
         assertJson(get("/connections"), """
                 {"connections": [{"node": "orders@b", "address": "10.0.0.2:9100", "via": [], "dialled": true, "active": true,
                    "assurance": "cookie_only", "incarnation": "9", "since": "2026-01-02T03:04:05Z", "rttMillis": 1.5,

@@ -52,6 +52,8 @@ class P2pEndpointJmxTests {
                             "schedule",
                             "reminders",
                             "reminder",
+                            "findReminders",
+                            "findKeys",
                             "maps",
                             "map",
                             "caches",

@@ -22,11 +22,17 @@ public record EndpointOperation(
         List<String> parameters,
         Function<OperationCall, @Nullable OperationResponseBody> work) {
 
-    static final String ANY_ENTRY = "/{}";
+    /** The first segment of its path. */
+    String section() {
+        int end = path.indexOf('/');
+        return end < 0 ? path : path.substring(0, end);
+    }
 
-    /** The path without the name of its variable, to compare paths. */
-    String pattern() {
-        return variable() == null ? path : path.substring(0, path.indexOf('/')) + ANY_ENTRY;
+    /** The second segment of its path; null if it has none, or if that is a variable. */
+    @Nullable
+    String fixedSegment() {
+        int end = path.indexOf('/');
+        return end < 0 || variable() != null ? null : path.substring(end + 1);
     }
 
     /** The variable of its path; null if it has none. */

@@ -21,10 +21,18 @@ import org.springframework.boot.actuate.endpoint.OperationType;
  */
 public final class EndpointOperations {
 
-    /** Names of the path variables over HTTP, which a parameter may not have. */
-    static final Set<String> OF_THE_PATH = Set.of("section", "name");
+    /** The parameter that names an entry over HTTP, in place of the path. */
+    public static final String NAME = "name";
 
-    private final Map<String, EndpointOperation> operations = new LinkedHashMap<>();
+    /** Parameters that no operation may have: they address it. */
+    private static final Set<String> RESERVED = Set.of("path", NAME);
+
+    /** What selects an operation over HTTP. */
+    private record Route(
+            OperationType type, String section, @Nullable String fixedSegment, boolean ofEntry) {}
+
+    private final Map<Route, EndpointOperation> routes = new LinkedHashMap<>();
+    private final Map<String, EndpointOperation> byName = new LinkedHashMap<>();
     private final Map<String, Supplier<? extends @Nullable Object>> lines = new LinkedHashMap<>();
 
     private EndpointOperations() {}
@@ -48,10 +56,15 @@ public final class EndpointOperations {
         add(new EndpointOperation(OperationType.READ, name, name, List.of(), call -> read.get()));
     }
 
+    /** As {@link #section}, for a list that has search and pages over HTTP. */
+    public void pagedSection(String name, Function<Paging, ? extends OperationResponseBody> read) {
+        add(new EndpointOperation(OperationType.READ, name, name, List.of(), call -> read.apply(Paging.of(call))));
+    }
+
     /**
      * Adds the entries of a section by name.
      *
-     * @param path such as {@code trust/{node}}; over HTTP an entry may have slashes
+     * @param path such as {@code trust/{node}}
      * @param name name of the operation over JMX
      */
     public void entries(String path, String name, Function<String, ? extends OperationResponseBody> read) {
@@ -59,11 +72,29 @@ public final class EndpointOperations {
     }
 
     /**
+     * As {@link #entries}, for entries that hold a list with search and pages.
+     *
+     * @param name name of the operation over JMX that takes no parameters
+     * @param searchName name of the one that takes the filters and the parameters of {@link Paging}
+     */
+    public void pagedEntries(
+            String path,
+            String name,
+            String searchName,
+            Function<OperationCall, ? extends OperationResponseBody> read,
+            String... filters) {
+        add(new EndpointOperation(OperationType.READ, path, name, List.of(), read::apply));
+        List<String> parameters =
+                Stream.concat(Stream.of(filters), Paging.PARAMETERS.stream()).toList();
+        addByName(new EndpointOperation(OperationType.READ, path, searchName, parameters, read::apply));
+    }
+
+    /**
      * Adds {@code POST /p2p/{path}}, for callers to whom the endpoint is not read-only.
      *
      * @param path two segments, such as {@code membership/join} or {@code trust/{node}}
      * @param name name of the operation over JMX
-     * @param parameters keys of the JSON object that it takes; {@code section} and {@code name} are not allowed
+     * @param parameters keys of the JSON object that it takes; {@code path} and {@code name} are not allowed
      */
     public void operation(
             String path,
@@ -87,24 +118,31 @@ public final class EndpointOperations {
     }
 
     private void add(EndpointOperation operation) {
-        if (operation.parameters().stream().anyMatch(OF_THE_PATH::contains)) {
+        addByName(operation);
+        Route route = new Route(
+                operation.type(), operation.section(), operation.fixedSegment(), operation.variable() != null);
+        if (routes.putIfAbsent(route, operation) != null) {
+            throw duplicate(operation);
+        }
+    }
+
+    private void addByName(EndpointOperation operation) {
+        if (operation.parameters().stream().anyMatch(RESERVED::contains)) {
             throw new IllegalArgumentException("A parameter of " + operation.path()
                     + " has the name of a path variable: " + operation.parameters());
         }
-        boolean named =
-                operations.values().stream().anyMatch(known -> known.name().equals(operation.name()));
-        if (named || operations.putIfAbsent(key(operation.type(), operation.pattern()), operation) != null) {
-            throw new IllegalArgumentException(
-                    "The p2p endpoint has two operations " + operation.path() + " or " + operation.name());
+        if (byName.putIfAbsent(operation.name(), operation) != null) {
+            throw duplicate(operation);
         }
     }
 
-    private static String key(OperationType type, String pattern) {
-        return type + " " + pattern;
+    private static IllegalArgumentException duplicate(EndpointOperation operation) {
+        return new IllegalArgumentException(
+                "The p2p endpoint has two operations " + operation.path() + " or " + operation.name());
     }
 
     public Collection<EndpointOperation> all() {
-        return operations.values();
+        return byName.values();
     }
 
     /** The lines of the summary whose value is not null. */
@@ -119,28 +157,45 @@ public final class EndpointOperations {
         return summary;
     }
 
-    public OperationResponseBody section(String name) {
-        EndpointOperation section = operations.get(key(OperationType.READ, name));
-        if (section == null) {
-            throw unknownSection(name);
+    /**
+     * Calls the operation that a request over HTTP addresses. {@value #NAME} addresses only entries, never an operation
+     * such as {@code store/export}.
+     *
+     * @param rest the path after the section; null if it ends there
+     * @return null if the operation has no result
+     */
+    public @Nullable OperationResponseBody call(
+            OperationType type, String section, @Nullable String rest, Map<String, ?> parameters) {
+        String name = OperationCall.text(parameters, NAME);
+        if (rest != null && name != null && !name.equals(rest)) {
+            throw P2pOperationException.badRequest(
+                    "ambiguous_path", "The path and the parameter '" + NAME + "' name different entries.");
         }
-        return respond(section, new OperationCall(name, Map.of()));
+        String entry = rest != null ? rest : name;
+        EndpointOperation fixed = rest == null ? null : routes.get(new Route(type, section, rest, false));
+        EndpointOperation operation = fixed != null ? fixed : routes.get(new Route(type, section, null, entry != null));
+        if (operation == null) {
+            throw unknown(type, section, entry);
+        }
+        return operation.work().apply(new OperationCall(Objects.requireNonNullElse(entry, ""), parameters));
     }
 
-    public OperationResponseBody entry(String section, String name) {
-        EndpointOperation entries = operations.get(key(OperationType.READ, section + EndpointOperation.ANY_ENTRY));
-        if (entries != null) {
-            return respond(entries, new OperationCall(name, Map.of()));
-        }
-        if (operations.containsKey(key(OperationType.READ, section))) {
-            throw P2pOperationException.notFound(
-                    "unknown_path", "The section '" + section + "' has no entries by name.");
-        }
-        throw unknownSection(section);
-    }
-
-    private static OperationResponseBody respond(EndpointOperation read, OperationCall call) {
-        return Objects.requireNonNull(read.work().apply(call), "what is read");
+    private P2pOperationException unknown(OperationType type, String section, @Nullable String entry) {
+        return switch (type) {
+            case READ ->
+                routes.containsKey(new Route(type, section, null, false))
+                        ? P2pOperationException.notFound(
+                                "unknown_path", "The section '" + section + "' has no entries by name.")
+                        : unknownSection(section);
+            case WRITE ->
+                P2pOperationException.notFound(
+                        "unknown_operation",
+                        "There is no operation '"
+                                + P2pOperationException.sanitize(entry == null ? section : section + "/" + entry)
+                                + "': the operations are " + list(type) + ".");
+            case DELETE ->
+                P2pOperationException.notFound("unknown_operation", "Only " + list(type) + " can be deleted.");
+        };
     }
 
     private P2pOperationException unknownSection(String name) {
@@ -154,31 +209,6 @@ public final class EndpointOperations {
                         + ".");
     }
 
-    public @Nullable OperationResponseBody operate(String section, String name, Map<String, ?> parameters) {
-        EndpointOperation operation = find(OperationType.WRITE, section, name);
-        if (operation == null) {
-            throw P2pOperationException.notFound(
-                    "unknown_operation",
-                    "There is no operation '" + P2pOperationException.sanitize(section + "/" + name)
-                            + "': the operations are " + list(OperationType.WRITE) + ".");
-        }
-        return operation.work().apply(new OperationCall(name, parameters));
-    }
-
-    public @Nullable OperationResponseBody remove(String section, String name) {
-        EndpointOperation removal = find(OperationType.DELETE, section, name);
-        if (removal == null) {
-            throw P2pOperationException.notFound(
-                    "unknown_operation", "Only " + list(OperationType.DELETE) + " can be deleted.");
-        }
-        return removal.work().apply(new OperationCall(name, Map.of()));
-    }
-
-    private @Nullable EndpointOperation find(OperationType type, String section, String name) {
-        EndpointOperation exact = operations.get(key(type, section + "/" + name));
-        return exact != null ? exact : operations.get(key(type, section + EndpointOperation.ANY_ENTRY));
-    }
-
     private String list(OperationType type) {
         List<String> paths = paths(type).toList();
         int last = paths.size() - 1;
@@ -188,7 +218,7 @@ public final class EndpointOperations {
     }
 
     private Stream<String> paths(OperationType type) {
-        return operations.values().stream()
+        return routes.values().stream()
                 .filter(operation -> operation.type() == type)
                 .map(EndpointOperation::path);
     }

@@ -2,10 +2,13 @@ package io.barrel.p2p.spring.boot.internal.endpoint;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The arguments of a call of an operation, over HTTP or JMX. */
 public final class OperationCall {
+
+    private static final Pattern DIGITS = Pattern.compile("[0-9]{1,10}");
 
     private final String entry;
     private final Map<String, ?> parameters;
@@ -21,7 +24,7 @@ public final class OperationCall {
         this.parameters = parameters;
     }
 
-    /** The value of the path's variable, as in {@code trust/{node}}; the last segment if the path has no variable. */
+    /** The name of the entry, for an operation such as {@code trust/{node}}. */
     public String entry() {
         return entry;
     }
@@ -38,8 +41,7 @@ public final class OperationCall {
      */
     public void allow(String... known) {
         for (String name : parameters.keySet()) {
-            if (!EndpointOperations.OF_THE_PATH.contains(name)
-                    && !List.of(known).contains(name)) {
+            if (!List.of(known).contains(name)) {
                 throw P2pOperationException.badRequest(
                         "malformed_input",
                         "This operation has no parameter '" + P2pOperationException.sanitize(name) + "'.");
@@ -63,10 +65,56 @@ public final class OperationCall {
         throw P2pOperationException.badRequest("malformed_input", "'" + parameter + "' must be true or false.");
     }
 
+    /**
+     * The value of a parameter that is a number from 0 to {@code max}; {@code otherwise} if it is missing or empty.
+     *
+     * @throws P2pOperationException if it is something else
+     */
+    public int number(String parameter, int max, int otherwise) {
+        String value = optional(parameter);
+        if (value == null || value.isEmpty()) {
+            return otherwise;
+        }
+        if (!DIGITS.matcher(value).matches() || Long.parseLong(value) > max) {
+            throw P2pOperationException.badRequest(
+                    "malformed_input", "'" + parameter + "' must be a number from 0 to " + max + ".");
+        }
+        return Integer.parseInt(value);
+    }
+
     /** The value of a parameter as text; null if it is missing. */
     public @Nullable String optional(String parameter) {
+        return text(parameters, parameter);
+    }
+
+    static @Nullable String text(Map<String, ?> parameters, String parameter) {
         Object value = parameters.get(parameter);
+        if (value instanceof List) {
+            throw P2pOperationException.badRequest("malformed_input", "'" + parameter + "' is given more than once.");
+        }
         return value == null ? null : value.toString();
+    }
+
+    /**
+     * A key or a name, which may be blank; null if it is missing. Over JMX also if it is empty, which is how consoles
+     * omit a parameter.
+     */
+    public @Nullable String optionalKey(String parameter) {
+        String value = optional(parameter);
+        return value == null || (value.isEmpty() && !overHttp) ? null : value;
+    }
+
+    /**
+     * As {@link #optionalKey}.
+     *
+     * @throws P2pOperationException if it is missing
+     */
+    public String requiredKey(String parameter) {
+        String value = optionalKey(parameter);
+        if (value == null) {
+            throw missing(parameter);
+        }
+        return value;
     }
 
     /**
@@ -77,10 +125,13 @@ public final class OperationCall {
     public String required(String parameter) {
         String value = optional(parameter);
         if (value == null || value.isBlank()) {
-            throw P2pOperationException.badRequest(
-                    "missing_parameter",
-                    "Send a JSON object with '" + parameter + "' and Content-Type: application/json.");
+            throw missing(parameter);
         }
         return value;
+    }
+
+    private static P2pOperationException missing(String parameter) {
+        return P2pOperationException.badRequest(
+                "missing_parameter", "Send a JSON object with '" + parameter + "' and Content-Type: application/json.");
     }
 }

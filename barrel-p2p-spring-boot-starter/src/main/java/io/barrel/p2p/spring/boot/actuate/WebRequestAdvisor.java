@@ -10,8 +10,8 @@ import org.springframework.boot.actuate.endpoint.invoke.OperationInvoker;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.actuate.endpoint.invoke.OperationParameters;
 
-/** Lets operations of the {@code p2p} endpoint declare a parameter of type {@link PostedParameters}. */
-final class PostedParametersAdvisor implements OperationInvokerAdvisor {
+/** Lets operations of the {@code p2p} endpoint declare a parameter of type {@link WebRequestArguments}. */
+final class WebRequestAdvisor implements OperationInvokerAdvisor {
 
     @Override
     public OperationInvoker apply(
@@ -19,18 +19,16 @@ final class PostedParametersAdvisor implements OperationInvokerAdvisor {
             OperationType operationType,
             OperationParameters parameters,
             OperationInvoker invoker) {
-        return endpointId.equals(P2pEndpoint.ID) && operationType == OperationType.WRITE
-                ? context -> invoker.invoke(withParameters(context))
-                : invoker;
+        return endpointId.equals(P2pEndpoint.ID) ? context -> invoker.invoke(withArguments(context)) : invoker;
     }
 
-    private static InvocationContext withParameters(InvocationContext context) {
+    private static InvocationContext withArguments(InvocationContext context) {
         SecurityContext caller = context.resolveArgument(SecurityContext.class);
         return new InvocationContext(
                 caller == null ? SecurityContext.NONE : caller,
                 context.getArguments(),
                 OperationArgumentResolver.of(
-                        PostedParameters.class, () -> new PostedParameters(context.getArguments())),
+                        WebRequestArguments.class, () -> new WebRequestArguments(context.getArguments())),
                 new Others(context));
     }
 
