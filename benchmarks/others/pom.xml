@@ -26,7 +26,12 @@
         <bench.main>io.barrel.p2p.benchmarks.others.Pairs</bench.main>
         <bench.systems/>
         <bench.members>10</bench.members>
-        <bench.share>1</bench.share>
+        <bench.rows/>
+        <bench.namespaces>false</bench.namespaces>
+        <bench.kills>4</bench.kills>
+        <bench.rest>5</bench.rest>
+        <bench.fresh>5</bench.fresh>
+        <bench.options/>
         <bench.rounds>5</bench.rounds>
         <bench.seconds>3</bench.seconds>
         <bench.warmup>6</bench.warmup>
@@ -110,7 +115,12 @@
                             <arguments>
                                 <argument>-Dbench.systems=${bench.systems}</argument>
                                 <argument>-Dbench.members=${bench.members}</argument>
-                                <argument>-Dbench.share=${bench.share}</argument>
+                                <argument>-Dbench.rows=${bench.rows}</argument>
+                                <argument>-Dbench.namespaces=${bench.namespaces}</argument>
+                                <argument>-Dbench.kills=${bench.kills}</argument>
+                                <argument>-Dbench.rest=${bench.rest}</argument>
+                                <argument>-Dbench.fresh=${bench.fresh}</argument>
+                                <argument>-Dbench.options=${bench.options}</argument>
                                 <argument>-Dbench.rounds=${bench.rounds}</argument>
                                 <argument>-Dbench.seconds=${bench.seconds}</argument>
                                 <argument>-Dbench.warmup=${bench.warmup}</argument>

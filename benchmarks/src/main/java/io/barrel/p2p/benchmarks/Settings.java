@@ -27,15 +27,6 @@ public record Settings(int rounds, Duration time, Duration warmup, Path output) 
         return Double.parseDouble(System.getProperty("bench.share", "1"));
     }
 
-    /** These, with the {@link #share} of their times. */
-    public Settings shared() {
-        return new Settings(rounds, shared(time), shared(warmup), output);
-    }
-
-    private static Duration shared(Duration time) {
-        return Duration.ofNanos(Math.round(share() * time.toNanos()));
-    }
-
     private static Duration seconds(String property, String otherwise) {
         return Duration.ofMillis(Math.round(1_000 * Double.parseDouble(System.getProperty(property, otherwise))));
     }

@@ -12,6 +12,9 @@ record CallerRole(Side side) implements Worker.Role {
 
     static final String KIND = "caller";
 
+    /** A request that is answered as soon as the caller is connected. */
+    static final String READY = "ready";
+
     static CallerRole start(Contender contender, Path directory, String contact) throws Exception {
         return new CallerRole(contender.calls().call(directory, contact));
     }
@@ -22,6 +25,9 @@ record CallerRole(Side side) implements Worker.Role {
 
     @Override
     public String answer(String request) throws InterruptedException {
+        if (request.equals(READY)) {
+            return READY;
+        }
         String[] words = request.split(" ", -1);
         double[] figures =
                 Pair.MESSAGES.get(Integer.parseInt(words[0])).run(side, Duration.ofMillis(Long.parseLong(words[1])));

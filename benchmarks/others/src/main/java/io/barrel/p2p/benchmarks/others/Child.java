@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -43,15 +42,18 @@ final class Child implements AutoCloseable {
     /**
      * Starts a process with the same Java and class path as this one.
      *
+     * @param launcher stands before the command
      * @param options for Java
      * @param log file to which it appends what it logs
      * @param arguments as {@link Worker} takes them
      */
-    static Child start(List<String> options, Path log, List<String> arguments) throws IOException {
+    static Child start(List<String> launcher, List<String> options, Path log, List<String> arguments)
+            throws IOException {
         List<String> all = Stream.concat(ACCESS.stream(), options.stream()).toList();
         Files.createDirectories(log.toAbsolutePath().getParent());
         ProcessBuilder builder =
                 Jvm.of(Worker.class, all, arguments).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.command().addAll(0, launcher);
         builder.environment().put("HZ_PHONE_HOME_ENABLED", "false"); // beside the property in Hazelcast's configuration
         return new Child(builder.start(), log);
     }
@@ -79,24 +81,20 @@ final class Child implements AutoCloseable {
         return hear();
     }
 
-    /** How long it has used a processor. */
-    Duration processorTime() {
-        return process.info().totalCpuDuration().orElseThrow();
+    /** The directory in which Linux describes it. */
+    Path proc() {
+        return Path.of("/proc", Long.toString(process.pid()));
     }
 
-    /** The memory that it has from the system, in bytes, as Linux tells. */
-    long memory() throws IOException {
-        return Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
-                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10)
-                .findFirst()
-                .orElseThrow();
+    /** Does as {@code kill -9}. */
+    void kill() {
+        process.destroyForcibly();
     }
 
-    /** Ends it as {@code kill -9} does. */
+    /** Kills it, and waits until it has ended. */
     @Override
     public void close() {
-        process.destroyForcibly();
+        kill();
         try {
             if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
                 throw new IllegalStateException("A process did not end");

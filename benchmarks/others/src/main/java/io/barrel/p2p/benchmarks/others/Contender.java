@@ -2,9 +2,7 @@ package io.barrel.p2p.benchmarks.others;
 
 import com.hazelcast.core.Hazelcast;
 import io.grpc.ManagedChannel;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.jgroups.JChannel;
 
@@ -33,14 +31,6 @@ enum Contender {
 
     private static String version(Class<?> library) {
         return library.getPackage().getImplementationVersion();
-    }
-
-    /** Those that the system property {@code bench.systems} names, such as {@code BARREL,JGROUPS}; all without it. */
-    static List<Contender> chosen() {
-        String names = System.getProperty("bench.systems", "");
-        return names.isEmpty()
-                ? List.of(values())
-                : Stream.of(names.split(",", -1)).map(Contender::valueOf).toList();
     }
 
     String title() {

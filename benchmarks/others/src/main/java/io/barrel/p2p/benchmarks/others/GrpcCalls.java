@@ -23,7 +23,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -51,7 +50,7 @@ final class GrpcCalls implements Calls {
         Tally tally = new Tally();
         Keys keys = Keys.in(directory);
         Server server = NettyServerBuilder.forAddress(
-                        new InetSocketAddress(Place.host(), 0),
+                        Place.loopback(0),
                         TlsServerCredentials.newBuilder()
                                 .keyManager(keys.own().getKeyManagers())
                                 .trustManager(keys.trusted().getTrustManagers())
@@ -73,7 +72,7 @@ final class GrpcCalls implements Calls {
     public Side call(Path directory, String contact) throws Exception {
         Keys keys = Keys.in(directory);
         return new Calling(NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(Place.host(), Integer.parseInt(contact)),
+                        Place.loopback(Integer.parseInt(contact)),
                         TlsChannelCredentials.newBuilder()
                                 .keyManager(keys.own().getKeyManagers())
                                 .trustManager(keys.trusted().getTrustManagers())

@@ -9,7 +9,7 @@ final class Hazelcasts {
 
     private Hazelcasts() {}
 
-    /** The configuration of a member that is bound to loopback, reports nothing to anybody, and finds others by address only. */
+    /** The configuration of a member that is bound to one address, reports nothing to anybody, and finds others by address only. */
     static Config configuration(Place place) {
         Config config = new Config()
                 .setClusterName("benchmarks")
@@ -17,7 +17,7 @@ final class Hazelcasts {
                 .setProperty("hazelcast.socket.bind.any", "false")
                 .setProperty("hazelcast.logging.type", "slf4j");
         NetworkConfig network = config.getNetworkConfig().setPort(place.port()).setPortAutoIncrement(false);
-        network.getInterfaces().setEnabled(true).addInterface(Place.HOST);
+        network.getInterfaces().setEnabled(true).addInterface(place.host());
         JoinConfig join = network.getJoin();
         join.getMulticastConfig().setEnabled(false);
         join.getAutoDetectionConfig().setEnabled(false);

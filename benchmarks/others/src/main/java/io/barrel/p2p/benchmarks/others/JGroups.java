@@ -15,7 +15,7 @@ final class JGroups {
     /** A channel that is not connected yet: until then it opens no socket. */
     static JChannel channel(Place place) throws Exception {
         // Read by all its protocols when they are made, instead of the addresses in tcp.xml.
-        System.setProperty(Global.BIND_ADDR, Place.HOST);
+        System.setProperty(Global.BIND_ADDR, place.host());
         JChannel channel = new JChannel("tcp.xml");
         ProtocolStack stack = channel.getProtocolStack();
         TCP tcp = (TCP) stack.getTransport();
@@ -27,7 +27,7 @@ final class JGroups {
                 .setSSLContext(Keys.in(place.directory()).context())
                 .setClientAuth(TLSClientAuth.NEED);
         TCPPING discovery = stack.findProtocol(TCPPING.class);
-        discovery.setInitialHosts(place.socketAddresses()).setPortRange(0);
+        discovery.setInitialHosts(place.contacts()).setPortRange(0);
         return channel;
     }
 }

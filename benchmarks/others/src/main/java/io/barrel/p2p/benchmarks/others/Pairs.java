@@ -2,89 +2,126 @@ package io.barrel.p2p.benchmarks.others;
 
 import io.barrel.p2p.benchmarks.Pair;
 import io.barrel.p2p.benchmarks.Settings;
-import io.barrel.p2p.benchmarks.WorkDirectory;
 import io.barrel.p2p.benchmarks.Workload.Figure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 
 /**
- * Measures messages between two processes over loopback, with each system in turn (benchmarks/README.md). Each has two processes of its own, which rest while
- * the others are measured.
+ * Measures messages between two processes over loopback, with each system in turn (benchmarks/README.md). For the warm figures, each has two processes
+ * of its own, which rest while the others are measured. For those of the first seconds, each measurement has two new ones.
  */
 public final class Pairs {
 
     /** Enough for what is in transit, and the same for all. */
     private static final List<String> OPTIONS = List.of("-Xmx512m");
 
+    private static final int FRESH_ROUNDS = Integer.getInteger("bench.fresh", 5);
+    private static final Duration FIRST = Duration.ofSeconds(2);
+
+    private final Settings settings = Settings.ofSystem();
+
+    /** Each round begins with the next one. One that fails is left out from then on. */
+    private final List<Contender> order = new ArrayList<>(Chosen.of("bench.systems", Contender.class));
+
+    private final Results results = new Results(List.copyOf(order));
+    private final Map<Contender, Child> warmCallers = new EnumMap<>(Contender.class);
+
     private Pairs() {}
+
+    /** The names of the {@link Pair#MESSAGES}. */
+    private enum Row {
+        ONE_CALLER(0),
+        MANY_CALLERS(1),
+        ONE_WAY_64B(2),
+        ONE_WAY_1K(3),
+        ONE_WAY_64K(4);
+
+        private final int workload;
+
+        Row(int workload) {
+            this.workload = workload;
+        }
+    }
+
+    /** Something that is done with each system. */
+    private interface Step {
+        void take(Contender contender) throws IOException, GeneralSecurityException;
+    }
 
     /** Measures with the settings of the system properties, and prints the results. */
     public static void main(String[] arguments) throws IOException, GeneralSecurityException {
-        Settings settings = Settings.ofSystem().shared();
-        List<Contender> contenders = Contender.chosen();
-        Results results = new Results(contenders);
-        try (WorkDirectory work = WorkDirectory.create();
-                Children children =
-                        new Children(work.path(), settings.output().resolveSibling("others.log"), OPTIONS)) {
-            Keys.in(work.path()).create();
-            Map<Contender, Child> callers = new EnumMap<>(Contender.class);
-            for (Contender contender : contenders) {
-                try {
-                    Child called = children.start(contender, CalledRole.KIND, List.of());
-                    List<String> contact = List.of(called.ask("contact"));
-                    callers.put(contender, children.start(contender, CallerRole.KIND, contact));
-                } catch (IllegalStateException e) {
-                    results.fail(contender, e);
-                }
+        new Pairs().run();
+    }
+
+    private void run() throws IOException, GeneralSecurityException {
+        try (Children children = Children.create(settings, OPTIONS)) {
+            if (settings.rounds() > 0) {
+                inTurn(1, contender -> warmCallers.put(contender, caller(contender, children)));
             }
-            for (int workload = 0; workload < Pair.MESSAGES.size(); workload++) {
-                measure(workload, callers, settings, results);
-                results.write(settings.output(), Pair.heading(settings));
+            for (Row row : Chosen.of("bench.rows", Row.class)) {
+                if (settings.rounds() > 0) {
+                    warm(row);
+                }
+                inTurn(FRESH_ROUNDS, contender -> fresh(row, contender));
             }
         }
         System.out.println(Files.readString(settings.output()));
     }
 
-    /** Measures all in turn, so that a disturbance of the machine affects all. Each round begins with the next one. */
-    private static void measure(int workload, Map<Contender, Child> callers, Settings settings, Results results) {
-        List<Figure> figures = Pair.MESSAGES.get(workload).figures();
-        String warmup = CallerRole.request(workload, settings.warmup());
-        String request = CallerRole.request(workload, settings.time());
-        List<Contender> order = new ArrayList<>(callers.keySet());
-        order.forEach(contender -> run(contender, warmup, callers, results));
-        for (int round = 0; round < settings.rounds(); round++) {
-            for (Contender contender : order) {
-                Optional<double[]> values = run(contender, request, callers, results);
-                values.ifPresent(measured -> results.add(contender, figures, measured));
-            }
-            Collections.rotate(order, -1);
+    private void warm(Row row) throws IOException, GeneralSecurityException {
+        inTurn(1, contender -> warmCaller(contender).ask(CallerRole.request(row.workload, settings.warmup())));
+        inTurn(settings.rounds(), contender -> measure(row, contender, warmCaller(contender), settings.time(), ""));
+    }
+
+    private Child warmCaller(Contender contender) {
+        return Objects.requireNonNull(warmCallers.get(contender));
+    }
+
+    private void fresh(Row row, Contender contender) throws IOException, GeneralSecurityException {
+        try (Children children = Children.create(settings, OPTIONS)) {
+            measure(row, contender, caller(contender, children), FIRST, ", first " + FIRST.toSeconds() + " s");
         }
     }
 
-    /** Returns the figures of a system. One that fails is left out from then on, because its process has ended. */
-    private static Optional<double[]> run(
-            Contender contender, String request, Map<Contender, Child> callers, Results results) {
-        Child caller = callers.get(contender);
-        if (caller == null) {
-            return Optional.empty();
+    /** Starts both processes, and returns when the caller is connected. */
+    private static Child caller(Contender contender, Children children) throws IOException {
+        Child called = children.start(List.of(), contender, CalledRole.KIND, List.of());
+        Child caller = children.start(List.of(), contender, CallerRole.KIND, List.of(called.ask("contact")));
+        caller.ask(CallerRole.READY);
+        return caller;
+    }
+
+    private void measure(Row row, Contender contender, Child caller, Duration time, String when) {
+        String[] values = caller.ask(CallerRole.request(row.workload, time)).split(" ", -1);
+        List<Figure> figures = Pair.MESSAGES.get(row.workload).figures();
+        for (int i = 0; i < values.length; i++) {
+            Figure figure =
+                    new Figure(figures.get(i).what() + when, figures.get(i).unit());
+            results.of(contender).add(figure, Double.parseDouble(values[i]));
         }
-        try {
-            String[] words = caller.ask(request).split(" ", -1);
-            double[] figures =
-                    Arrays.stream(words).mapToDouble(Double::parseDouble).toArray();
-            return Optional.of(figures);
-        } catch (IllegalStateException e) {
-            callers.remove(contender);
-            results.fail(contender, e);
-            return Optional.empty();
+    }
+
+    /** In turn, so that a disturbance of the machine affects all. */
+    private void inTurn(int rounds, Step step) throws IOException, GeneralSecurityException {
+        for (int round = 0; round < rounds; round++) {
+            for (Contender contender : List.copyOf(order)) {
+                try {
+                    step.take(contender);
+                } catch (IllegalStateException e) {
+                    order.remove(contender);
+                    results.fail(contender, e);
+                }
+            }
+            Collections.rotate(order, -1);
+            results.write(settings.output(), Pair.heading(settings));
         }
     }
 }

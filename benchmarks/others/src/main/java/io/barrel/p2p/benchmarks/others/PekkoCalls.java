@@ -33,7 +33,7 @@ final class PekkoCalls implements Calls {
     @Override
     public Side call(Path directory, String contact) throws InterruptedException {
         ActorSystem system = Pekkos.start(Place.joining(contact, directory));
-        String actors = Pekkos.address(Place.HOST + ":" + contact) + "/user/";
+        String actors = Pekkos.address(Place.LOOPBACK + ":" + contact) + "/user/";
         return new Calling(system, find(system, actors + "count"), find(system, actors + "answer"));
     }
 

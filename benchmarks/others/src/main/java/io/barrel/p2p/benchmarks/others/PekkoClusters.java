@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
@@ -25,6 +26,11 @@ final class PekkoClusters implements Clusters {
         ActorRef hearing = system.actorOf(Props.create(Hearing.class, () -> new Hearing(heard)));
         mediator.tell(new Subscribe(TOPIC, hearing), hearing);
         return new Started(Cluster.get(system), mediator);
+    }
+
+    @Override
+    public boolean hasMap() {
+        return false;
     }
 
     private static final class Hearing extends AbstractActor {
@@ -66,6 +72,17 @@ final class PekkoClusters implements Clusters {
         @Override
         public void broadcast(byte[] payload) {
             mediator.tell(new Publish(TOPIC, payload), ActorRef.noSender());
+        }
+
+        @Override
+        public int leader() {
+            Address leader = cluster.state().getLeader();
+            return leader == null ? 0 : leader.getPort().orElseThrow();
+        }
+
+        @Override
+        public SharedMap map() {
+            throw new UnsupportedOperationException("its distributed data is not measured");
         }
     }
 }

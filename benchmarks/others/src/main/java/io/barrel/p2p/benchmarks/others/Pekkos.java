@@ -14,7 +14,7 @@ final class Pekkos {
 
     private Pekkos() {}
 
-    /** Starts a member that is bound to loopback and finds others by address only. */
+    /** Starts a member that is bound to one address and finds others by address only. */
     static ActorSystem start(Place place) {
         String keys = Keys.in(place.directory()).file().toString();
         String tls = "pekko.remote.artery.ssl.config-ssl-engine.";
@@ -22,7 +22,7 @@ final class Pekkos {
                 entry("pekko.actor.provider", "cluster"),
                 entry("pekko.loglevel", "WARNING"),
                 entry("pekko.remote.artery.transport", "tls-tcp"),
-                entry("pekko.remote.artery.canonical.hostname", Place.HOST),
+                entry("pekko.remote.artery.canonical.hostname", place.host()),
                 entry("pekko.remote.artery.canonical.port", place.port()),
                 entry(tls + "key-store", keys),
                 entry(tls + "key-store-password", Keys.PASSWORD),

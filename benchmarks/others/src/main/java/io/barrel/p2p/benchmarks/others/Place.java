@@ -7,60 +7,84 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Where a member of a cluster is.
+ * Where a member of a cluster is. Its port is also its name: no other member has it.
  *
- * @param port its port on {@link #HOST}
- * @param contacts the ports on {@link #HOST} of those that it looks for, which may include itself
+ * @param address to which it binds
+ * @param contacts those that it looks for, which may include itself
  * @param directory which all members know: it has the {@link Keys}
  */
-record Place(int port, List<Integer> contacts, Path directory) {
+record Place(InetSocketAddress address, List<InetSocketAddress> contacts, Path directory) {
 
-    /** The only address to which anything is bound or connected. */
-    static final String HOST = "127.0.0.1";
+    /** The only address to which anything is bound or connected, except in the namespaces of a {@link Network}. */
+    static final String LOOPBACK = "127.0.0.1";
 
-    /** The first member of a cluster. */
+    /** The first member of a cluster on loopback. */
     static Place first(Path directory) {
-        int port = freePorts(1).get(0);
-        return new Place(port, List.of(port), directory);
+        InetSocketAddress address = free(1).get(0);
+        return new Place(address, List.of(address), directory);
     }
 
-    /** One that joins the member at that port. */
+    /** One that joins the member at that port of loopback. */
     static Place joining(String port, Path directory) {
-        return new Place(freePorts(1).get(0), List.of(Integer.valueOf(port)), directory);
+        return new Place(free(1).get(0), List.of(loopback(Integer.parseInt(port))), directory);
     }
 
-    /** Ports that are free now. */
-    static List<Integer> freePorts(int count) {
+    /** The place whose {@link #arguments} these are. */
+    static Place of(List<String> arguments, Path directory) {
+        List<InetSocketAddress> all = arguments.stream()
+                .map(text -> text.split(":", -1))
+                .map(parts -> new InetSocketAddress(parts[0], Integer.parseInt(parts[1])))
+                .toList();
+        return new Place(all.get(0), all.subList(1, all.size()), directory);
+    }
+
+    /** Addresses on loopback that are free now. */
+    static List<InetSocketAddress> free(int count) {
         List<ServerSocket> sockets = new ArrayList<>();
         try {
             for (int i = 0; i < count; i++) {
-                sockets.add(new ServerSocket(0, 1, host()));
+                sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
             }
-            List<Integer> ports =
-                    sockets.stream().map(ServerSocket::getLocalPort).toList();
+            List<InetSocketAddress> addresses = sockets.stream()
+                    .map(socket -> loopback(socket.getLocalPort()))
+                    .toList();
             for (ServerSocket socket : sockets) {
                 socket.close();
             }
-            return ports;
+            return addresses;
         } catch (IOException e) {
             throw new IllegalStateException("No port is free", e);
         }
     }
 
-    static InetAddress host() {
-        return InetAddress.getLoopbackAddress();
+    static InetSocketAddress loopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    /** An address and contacts, for the command line of a process. */
+    static List<String> arguments(InetSocketAddress address, List<InetSocketAddress> contacts) {
+        return Stream.concat(Stream.of(address), contacts.stream())
+                .map(Place::text)
+                .toList();
+    }
+
+    private static String text(InetSocketAddress address) {
+        return address.getAddress().getHostAddress() + ":" + address.getPort();
+    }
+
+    String host() {
+        return address.getAddress().getHostAddress();
+    }
+
+    int port() {
+        return address.getPort();
     }
 
     /** The contacts as {@code host:port}. */
     List<String> addresses() {
-        return contacts.stream().map(port -> HOST + ":" + port).toList();
-    }
-
-    List<InetSocketAddress> socketAddresses() {
-        return contacts.stream()
-                .map(port -> new InetSocketAddress(host(), port))
-                .toList();
+        return contacts.stream().map(Place::text).toList();
     }
 }

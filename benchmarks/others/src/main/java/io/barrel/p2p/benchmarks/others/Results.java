@@ -7,44 +7,76 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** One value for each round, by figure and system. */
+/** The measured values, by figure and system. Each is also printed to standard error when it comes. */
 final class Results {
+
+    private static final double SECOND = 1e9;
 
     private final List<Contender> contenders;
     private final Map<Figure, Map<Contender, List<Double>>> values = new LinkedHashMap<>();
+    private final Set<Figure> events = new HashSet<>();
     private final List<String> failures = new ArrayList<>();
 
     Results(List<Contender> contenders) {
         this.contenders = contenders;
     }
 
-    /** Adds the values of a round, in the order of the figures. */
-    void add(Contender contender, List<Figure> figures, double[] round) {
-        for (int i = 0; i < round.length; i++) {
-            values.computeIfAbsent(figures.get(i), figure -> new EnumMap<>(Contender.class))
-                    .computeIfAbsent(contender, system -> new ArrayList<>())
-                    .add(round[i]);
+    /** The values of one system. */
+    final class Column {
+
+        private final Contender contender;
+
+        private Column(Contender contender) {
+            this.contender = contender;
+        }
+
+        /** Adds the value of a round. */
+        void add(Figure figure, double value) {
+            values.computeIfAbsent(figure, first -> new EnumMap<>(Contender.class))
+                    .computeIfAbsent(contender, first -> new ArrayList<>())
+                    .add(value);
+            System.err.println(
+                    contender + ": " + figure.what() + ": " + Comparison.number(value) + " " + figure.unit());
+        }
+
+        /** Adds the value of something of which a round has too few for percentiles: they are taken of all rounds together. */
+        void addEvent(Figure figure, double value) {
+            events.add(figure);
+            add(figure, value);
         }
     }
 
-    /** Notes that a run failed. It has no values, and the others go on. */
+    Column of(Contender contender) {
+        return new Column(contender);
+    }
+
+    /** Between two values of {@link System#nanoTime}. */
+    static double seconds(long from, long to) {
+        return (to - from) / SECOND;
+    }
+
+    /** Notes that a run failed. It has no further values, and the others go on. */
     void fail(Contender contender, Exception failure) {
         failures.add("\nFailed: " + contender.title() + ": " + failure.getMessage() + "\n");
     }
 
     /**
-     * Writes what there is so far: a Markdown table with the median, the least and the greatest value of the rounds, below it what failed, and beside it a
+     * Writes what there is so far: a Markdown table with the median, the least and the greatest value, below it what failed, and beside it a
      * {@link Chart}.
      *
      * @param output file of the table; the chart's ends in {@code .svg}
      * @param heading stands above the table
      */
     void write(Path output, String heading) throws IOException {
+        Files.createDirectories(output.toAbsolutePath().getParent());
         Files.writeString(output, heading + table() + String.join("", failures));
         String chart = output.getFileName().toString().replaceFirst("(\\.md)?$", ".svg");
         Files.writeString(output.resolveSibling(chart), Chart.of(values));
@@ -54,13 +86,27 @@ final class Results {
         List<String> lines = new ArrayList<>();
         lines.add(row("What", "Unit", contenders.stream().map(Contender::title).toList()));
         lines.add("|---".repeat(2 + contenders.size()) + "|");
-        values.forEach((figure, systems) -> lines.add(row(
-                figure.what(),
-                figure.unit(),
-                contenders.stream()
-                        .map(contender -> systems.containsKey(contender) ? Comparison.cell(systems.get(contender)) : "")
-                        .toList())));
+        values.forEach((figure, systems) -> {
+            if (events.contains(figure)) {
+                lines.add(row(figure.what() + ", p50", figure.unit(), cells(systems, Comparison::cell)));
+                lines.add(row(figure.what() + ", p99", figure.unit(), cells(systems, Results::p99)));
+            } else {
+                lines.add(row(figure.what(), figure.unit(), cells(systems, Comparison::cell)));
+            }
+        });
         return String.join("\n", lines) + "\n";
+    }
+
+    private List<String> cells(Map<Contender, List<Double>> systems, Function<List<Double>, String> cell) {
+        return contenders.stream()
+                .map(contender -> systems.containsKey(contender) ? cell.apply(systems.get(contender)) : "")
+                .toList();
+    }
+
+    /** With the number of values, because it is the greatest of fewer than 100. */
+    private static String p99(List<Double> all) {
+        double value = all.stream().sorted().toList().get((int) Math.ceil(0.99 * all.size()) - 1);
+        return Comparison.number(value) + " (of " + all.size() + ")";
     }
 
     private static String row(String what, String unit, List<String> cells) {

@@ -44,7 +44,7 @@ public final class Worker {
         return switch (arguments[1]) {
             case CalledRole.KIND -> CalledRole.start(contender, directory);
             case CallerRole.KIND -> CallerRole.start(contender, directory, more.get(0));
-            case MemberRole.KIND -> new MemberRole(contender, directory, more);
+            case MemberRole.KIND -> new MemberRole(contender, Place.of(more, directory));
             default -> throw new IllegalArgumentException("not a role: " + arguments[1]);
         };
     }

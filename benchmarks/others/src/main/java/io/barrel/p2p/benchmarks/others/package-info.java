@@ -1,4 +1,4 @@
-/** The same work with what users would pick instead: see benchmarks/README.md. Every socket is bound to 127.0.0.1 and speaks only to such. */
+/** The same work with what users would pick instead: see benchmarks/README.md. Nothing leaves loopback, or the network namespaces that are made for a run. */
 @NullMarked
 package io.barrel.p2p.benchmarks.others;
 

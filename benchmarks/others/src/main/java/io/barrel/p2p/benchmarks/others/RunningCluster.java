@@ -1,0 +1,107 @@
+package io.barrel.p2p.benchmarks.others;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The processes of one cluster, each in the {@link MemberRole}, by their numbers from 0. */
+final class RunningCluster {
+
+    private final Contender contender;
+    private final Children children;
+    private final Network network;
+    private final List<InetSocketAddress> contacts;
+    private final Map<Integer, Child> members = new TreeMap<>();
+
+    /** None runs yet. */
+    RunningCluster(Contender contender, Children children, Network network, int size) {
+        this.contender = contender;
+        this.children = children;
+        this.network = network;
+        this.contacts = IntStream.range(0, size).mapToObj(network::address).toList();
+    }
+
+    /** Starts one member and then all others at once, so that none founds a cluster of its own. Returns when each knew all. */
+    long form() throws IOException {
+        start(0, contacts.subList(0, 1)).ask("members 1");
+        for (int number = 1; number < contacts.size(); number++) {
+            start(number);
+        }
+        return awaitAll();
+    }
+
+    /** Starts a member, with the data that it had before, if any. */
+    Child start(int number) throws IOException {
+        return start(number, contacts);
+    }
+
+    private Child start(int number, List<InetSocketAddress> known) throws IOException {
+        List<String> place = Place.arguments(network.address(number), known);
+        Child child = children.start(network.launcher(number), contender, MemberRole.KIND, place);
+        members.put(number, child);
+        return child;
+    }
+
+    /** Waits until each knows and trusts all, and returns when that was. */
+    long awaitAll() {
+        return last(ask("members " + size()), 0);
+    }
+
+    /** Gives up a member, whose process still runs. */
+    Child remove(int number) {
+        return Objects.requireNonNull(members.remove(number));
+    }
+
+    Clusters system() {
+        return contender.clusters().orElseThrow();
+    }
+
+    int size() {
+        return members.size();
+    }
+
+    int port(int number) {
+        return network.address(number).getPort();
+    }
+
+    Child member(int number) {
+        return Objects.requireNonNull(members.get(number));
+    }
+
+    Collection<Child> members() {
+        return members.values();
+    }
+
+    /** Asks all at once. */
+    List<long[]> ask(String request) {
+        tell(request);
+        return hear();
+    }
+
+    void tell(String request) {
+        members().forEach(member -> member.tell(request));
+    }
+
+    /** The numbers in the answer of each member. */
+    List<long[]> hear() {
+        return members().stream().map(member -> numbers(member.hear())).toList();
+    }
+
+    static long[] numbers(String answer) {
+        return Arrays.stream(answer.split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .mapToLong(Long::parseLong)
+                .toArray();
+    }
+
+    /** The latest of the times that stand in that place of the answers. */
+    static long last(List<long[]> answers, int place) {
+        return answers.stream().mapToLong(answer -> answer[place]).max().orElseThrow();
+    }
+}
