@@ -83,8 +83,13 @@ class ReplicatedMapSimTests {
         assertThat(read()).containsExactly(Map.of());
     }
 
+    /** The first writes prune the tree. From then on a broadcast is one message to each of the nine other nodes. */
     @Test
     void manyWritesReachAllInFewBroadcasts() {
+        for (int i = 0; i < 3; i++) {
+            map(2).put("key-" + i, "0");
+            cluster.settle(Duration.ofSeconds(2));
+        }
         cluster.protocols().measure(false);
         for (int i = 0; i < 1_000; i++) {
             map(2).put("key-" + i, "1");
