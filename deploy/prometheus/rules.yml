@@ -138,6 +138,17 @@ groups:
           description: "For {{ $value | humanize }} partitions, acquired throws or does not return: their work is not done."
           runbook: docs/how-to/monitoring.md#barrelp2ppartitionunserved
 
+      - alert: BarrelP2pPartitionUnowned
+        # No node knows an owner: one that was started a moment ago, or is cut off, may know none of its own.
+        expr: min by (job) (barrel_p2p_shard_unowned) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Partitions of {{ $labels.job }} have no owner"
+          description: "For five minutes partitions have had no owner, {{ $value | humanize }} at present: their work is not done."
+          runbook: docs/how-to/monitoring.md#barrelp2ppartitionunowned
+
       - alert: BarrelP2pJobFailing
         expr: max by (job) (barrel_p2p_schedule_jobs{state="failing"}) > 0
         for: 5m

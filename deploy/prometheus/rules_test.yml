@@ -329,6 +329,29 @@ tests:
               description: "For 2 partitions, acquired throws or does not return: their work is not done."
               runbook: docs/how-to/monitoring.md#barrelp2ppartitionunserved
 
+  - name: partitions without an owner, first on one node only, then during a hand-over, then for good
+    interval: 1m
+    input_series:
+      - series: 'barrel_p2p_shard_unowned{job="p2p",instance="a"}'
+        values: "64x9 8 0 3x10"
+      - series: 'barrel_p2p_shard_unowned{job="p2p",instance="b"}'
+        values: "0x9 8 0 3x10"
+    alert_rule_test:
+      - eval_time: 9m
+        alertname: BarrelP2pPartitionUnowned
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: BarrelP2pPartitionUnowned
+        exp_alerts: []
+      - eval_time: 18m
+        alertname: BarrelP2pPartitionUnowned
+        exp_alerts:
+          - exp_labels: { severity: warning, job: p2p }
+            exp_annotations:
+              summary: Partitions of p2p have no owner
+              description: "For five minutes partitions have had no owner, 3 at present: their work is not done."
+              runbook: docs/how-to/monitoring.md#barrelp2ppartitionunowned
+
   - name: a job that fails for long, and one that succeeds when it is tried again
     interval: 1m
     input_series:

@@ -2,6 +2,7 @@ package io.barrel.p2p.leader;
 
 import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.wire.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,7 @@ public final class Election {
     private final String name;
     private final Optional<Leader> leader;
     private final List<NodeId> candidates;
+    private final Duration vacancy;
 
     /**
      * Not API.
@@ -18,10 +20,11 @@ public final class Election {
      * @hidden
      */
     @InternalApi
-    public Election(String name, Optional<Leader> leader, List<NodeId> candidates) {
+    public Election(String name, Optional<Leader> leader, List<NodeId> candidates, Duration vacancy) {
         this.name = name;
         this.leader = leader;
         this.candidates = List.copyOf(candidates);
+        this.vacancy = vacancy;
     }
 
     /** Its name. */
@@ -32,6 +35,11 @@ public final class Election {
     /** The leader; empty if nobody leads. */
     public Optional<Leader> leader() {
         return leader;
+    }
+
+    /** For how long nobody has led; zero if a node leads. The time in which this node waited for its cluster after a start does not count. */
+    public Duration vacancy() {
+        return vacancy;
     }
 
     /** All nodes that take part, ordered by name, including the leader and those that may not lead at the moment. */

@@ -8,10 +8,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.shard.PartitionOwnerChanged;
 import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
 import io.barrel.p2p.shard.ShardStatus;
+import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,9 +136,52 @@ class InMemoryShardsTests {
                 .value();
     }
 
+    private double total(String name) {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        cluster.node(0).p2p().metrics().bindTo(registry);
+        return registry.get("barrel.p2p.shard." + name).gauge().value();
+    }
+
     private void assertDivided() {
         assertThat(second.has).hasSizeGreaterThan(20).doesNotContainAnyElementsOf(first.has);
         assertThat(first.has.size() + second.has.size()).isEqualTo(PARTITIONS);
+    }
+
+    @Test
+    void statusMetersAndEventsFollowALongHandOver() {
+        List<Duration> vacancies = new ArrayList<>();
+        first.onReleasing = partition -> {
+            vacancies.add(first.status().vacancy());
+            cluster.advance(SECOND);
+        };
+        first.joinAndGetAll();
+        second.join();
+        cluster.await(() -> first.status().moving() > 0, TIMEOUT);
+        ShardStatus before = first.status();
+        assertThat(total("moving")).isEqualTo(before.moving());
+        assertThat(total("held")).isEqualTo(PARTITIONS);
+
+        cluster.advance(Duration.ofMinutes(2));
+
+        assertDivided();
+        Map<Integer, NodeId> published = new HashMap<>();
+        for (PartitionOwnerChanged event : cluster.node(1).events(PartitionOwnerChanged.class)) {
+            event.partitions()
+                    .forEach(partition ->
+                            assertThat(published.put(partition, event.owner())).isEqualTo(event.former()));
+        }
+        for (int partition = 0; partition < PARTITIONS; partition++) {
+            boolean moved = second.has.contains(partition);
+            NodeId owner = cluster.node(moved ? 1 : 0).name();
+            assertThat(before.movingTo(partition).orElse(null)).isEqualTo(moved ? owner : null);
+            assertThat(first.status().owner(partition)).contains(owner);
+            assertThat(published).containsEntry(partition, owner);
+        }
+        assertThat(cluster.node(0).events(PartitionOwnerChanged.class).get(0).partitions())
+                .hasSize(PARTITIONS);
+        assertThat(List.of(total("held"), total("moving"), total("unowned")))
+                .containsExactly((double) first.has.size(), 0.0, 0.0);
+        assertThat(vacancies).allMatch(vacancy -> vacancy.compareTo(SECOND) <= 0);
     }
 
     @Test
@@ -244,6 +289,8 @@ class InMemoryShardsTests {
         assertThat(group.owner(7)).isEmpty();
         assertThat(first.status().failed()).containsExactly(7);
         assertThat(second.status().unowned()).as("as another node sees it").isEqualTo(1);
+        assertThat(second.status().vacancy()).isGreaterThan(Duration.ofSeconds(10));
+        assertThat(total("unowned")).isEqualTo(1);
         assertThat(gauge("failed")).isEqualTo(1);
         assertThat(gauge("active")).isEqualTo(PARTITIONS - 1);
         assertThat(attempts).hasSize(6).isSorted().doesNotHaveDuplicates();

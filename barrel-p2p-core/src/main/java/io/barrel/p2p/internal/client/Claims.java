@@ -15,6 +15,7 @@ import io.barrel.p2p.internal.state.claim.HeldElsewhere;
 import io.barrel.p2p.internal.state.claim.MoveCancelled;
 import io.barrel.p2p.internal.state.claim.SeatListener;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -192,6 +193,13 @@ public final class Claims implements Capability {
     public GroupView group(String group) {
         RunningNode of = live;
         return of == null ? GroupView.NONE : of.view().group(group);
+    }
+
+    /** As {@link ClaimView#vacancyMillis}; zero while the node is stopped. */
+    public Duration vacancy(GroupView group) {
+        RunningNode of = live;
+        return Duration.ofMillis(
+                of == null ? 0 : of.view().vacancyMillis(group, of.node().now()));
     }
 
     /** The groups that this node knows. */

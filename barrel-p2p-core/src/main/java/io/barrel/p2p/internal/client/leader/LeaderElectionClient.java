@@ -181,7 +181,8 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
                     return new Election(
                             name,
                             Optional.ofNullable(leader(name, view)),
-                            view.participants().stream().map(Participant::node).toList());
+                            view.participants().stream().map(Participant::node).toList(),
+                            claims.vacancy(view));
                 })
                 .toList();
     }

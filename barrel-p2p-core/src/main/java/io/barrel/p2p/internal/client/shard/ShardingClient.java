@@ -1,23 +1,19 @@
 package io.barrel.p2p.internal.client.shard;
 
-import io.barrel.p2p.claim.Fence;
+import static io.barrel.p2p.internal.state.claim.ShardEvents.NAMES;
+
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
-import io.barrel.p2p.internal.state.claim.GroupNames;
 import io.barrel.p2p.internal.state.claim.GroupView;
-import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
 import io.barrel.p2p.shard.ShardStatus;
 import io.barrel.p2p.shard.Sharding;
-import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,8 +24,6 @@ import java.util.function.ToIntFunction;
 
 /** Implements {@link Sharding}. Groups stay joined across restarts of the node. Any thread. */
 public final class ShardingClient implements Sharding, Capability {
-
-    private static final GroupNames NAMES = new GroupNames("shards:", "a group", MAX_NAME);
 
     private final Claims claims;
     private final Map<String, JoinedGroup> joined = new ConcurrentHashMap<>();
@@ -113,6 +107,9 @@ public final class ShardingClient implements Sharding, Capability {
         gauge(registry, "active", JoinedGroup::active);
         gauge(registry, "acquiring", JoinedGroup::acquiring);
         gauge(registry, "failed", group -> group.failed().size());
+        total(registry, "held", "Partitions that this node has", ShardStatus::held);
+        total(registry, "moving", "Partitions in the cluster that their owner is to hand over", ShardStatus::moving);
+        total(registry, "unowned", "Partitions in the cluster without an owner", ShardStatus::unowned);
     }
 
     private void gauge(MeterRegistry registry, String state, ToIntFunction<JoinedGroup> count) {
@@ -125,37 +122,31 @@ public final class ShardingClient implements Sharding, Capability {
                 .register(registry);
     }
 
-    @Override
-    public List<ShardStatus> groups() {
-        return claims.groups().stream()
-                .filter(NAMES::matches)
-                .map(group -> status(NAMES.name(group), claims.group(group)))
-                .toList();
+    private void total(MeterRegistry registry, String name, String description, ToIntFunction<ShardStatus> count) {
+        Gauge.builder(
+                        "barrel.p2p.shard." + name,
+                        this,
+                        client -> client.groups().stream().mapToInt(count).sum())
+                .description(description)
+                .register(registry);
     }
 
-    private ShardStatus status(String name, GroupView view) {
-        Map<NodeId, Integer> owners = new HashMap<>();
-        List<NodeId> conflicting = new ArrayList<>();
-        for (Participant participant : view.participants()) {
-            if (participant.seats() == view.seats()) {
-                owners.put(participant.node(), 0);
-            } else {
-                conflicting.add(participant.node());
-            }
-        }
-        for (int seat = 0; seat < view.seats(); seat++) {
-            Fence holder = view.holder(seat);
-            if (holder != null) {
-                owners.merge(holder.holder(), 1, Integer::sum);
-            }
-        }
-        JoinedGroup joinedGroup = joined.get(name);
+    @Override
+    public List<ShardStatus> groups() {
+        return claims.groups().stream().filter(NAMES::matches).map(this::status).toList();
+    }
+
+    private ShardStatus status(String group) {
+        String name = NAMES.name(group);
+        GroupView view = claims.group(group);
+        JoinedGroup local = joined.get(name);
         return new ShardStatus(
                 name,
-                view.seats(),
-                owners,
-                conflicting,
-                joinedGroup == null ? 0 : joinedGroup.acquiring(),
-                joinedGroup == null ? List.of() : joinedGroup.failed());
+                view,
+                view.moves(group),
+                claims.vacancy(view),
+                local == null ? 0 : local.held().size(),
+                local == null ? 0 : local.acquiring(),
+                local == null ? List.of() : local.failed());
     }
 }

@@ -37,6 +37,7 @@ final class ClaimGroup {
 
     private final Map<NodeId, Claim> present = new TreeMap<>();
     private final Map<Integer, NodeId> successors = new HashMap<>();
+    private final SeatVacancies vacancies = new SeatVacancies();
     private @Nullable Fence[] holders = new Fence[0];
     private @Nullable Fence[] claimants = new Fence[0];
     private GroupView view = GroupView.NONE;
@@ -83,7 +84,7 @@ final class ClaimGroup {
      * @param counts whether a claim counts
      * @param isLive whether the incarnation that made a claim still runs
      */
-    void review(Predicate<OwnedEntry> counts, Predicate<OwnedEntry> isLive) {
+    void review(Predicate<OwnedEntry> counts, Predicate<OwnedEntry> isLive, long now) {
         Set<NodeId> counting = new HashSet<>();
         Set<Scope> scopes = new HashSet<>();
         for (ClaimEntry of : claims.values()) {
@@ -122,7 +123,8 @@ final class ClaimGroup {
             claim.wanted().forEach((seat, term) -> keepGreatest(claimants, seat, new Fence(term, node)));
         });
         findSuccessors();
-        view = new GroupView(holders, participants, sharing(isLive, scopes));
+        view = new GroupView(
+                holders, participants, Candidates.of(this), sharing(isLive, scopes), vacancies.update(holders, now));
     }
 
     /** The claim of a former incarnation does not matter here: the node may have been upgraded since. */

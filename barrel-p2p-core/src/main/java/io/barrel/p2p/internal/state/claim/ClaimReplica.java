@@ -244,6 +244,7 @@ public final class ClaimReplica extends OwnedState {
         }
         dispatch(input);
         if (startupGate.check(completedSyncs(), now())) {
+            view.onGateOpened(now());
             changed.addAll(participations.keySet());
         }
         review();
@@ -313,7 +314,7 @@ public final class ClaimReplica extends OwnedState {
             changed.remove(name);
             ClaimGroup group = group(name);
             GroupView before = group.view();
-            group.review(entry -> liveness.isValid(entry, now()), liveness::isLive);
+            group.review(entry -> liveness.isValid(entry, now()), liveness::isLive, now());
             view.put(name, group.view());
             events.of(name, before, group.view()).forEach(this::emit);
             if (!before.sharing().equals(group.view().sharing())) {

@@ -13,6 +13,9 @@ public final class ClaimView {
     private final PauseDetector pauseDetector = new PauseDetector();
     private final Scope scope;
 
+    /** Since when the {@link StartupGate} is open; {@link Long#MAX_VALUE} before it first opens. */
+    private volatile long openSince = Long.MAX_VALUE;
+
     ClaimView(Scope scope) {
         this.scope = scope;
     }
@@ -35,6 +38,19 @@ public final class ClaimView {
     /** Detects whether this node has paused recently. */
     public PauseDetector pauseDetector() {
         return pauseDetector;
+    }
+
+    /**
+     * For how many milliseconds the seat of a group that has been free longest is free; 0 if none is. The time in which a starting node
+     * waits for its cluster does not count.
+     */
+    public long vacancyMillis(GroupView group, long now) {
+        long since = Math.max(group.vacantSince(), openSince);
+        return since < now ? now - since : 0;
+    }
+
+    void onGateOpened(long now) {
+        openSince = now;
     }
 
     void put(String name, GroupView group) {

@@ -1,21 +1,34 @@
 package io.barrel.p2p.internal.state.claim;
 
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
 import io.barrel.p2p.wire.NodeId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A group as this node knew it at one moment. Immutable; any thread. */
 public final class GroupView {
 
     /** A group without participants. */
-    public static final GroupView NONE = new GroupView(new Fence[0], List.of(), NameSharing.NONE);
+    public static final GroupView NONE =
+            new GroupView(new Fence[0], List.of(), Map.of(), NameSharing.NONE, Long.MAX_VALUE);
 
     private final @Nullable Fence[] holders;
     private final List<Participant> participants;
+    private final Map<NodeId, Claim> candidates;
     private final NameSharing sharing;
+    private final long vacantSince;
 
-    GroupView(@Nullable Fence[] holders, List<Participant> participants, NameSharing sharing) {
+    GroupView(
+            @Nullable Fence[] holders,
+            List<Participant> participants,
+            Map<NodeId, Claim> candidates,
+            NameSharing sharing,
+            long vacantSince) {
+        this.candidates = candidates;
+        this.vacantSince = vacantSince;
         this.sharing = sharing;
         this.holders = holders;
         this.participants = List.copyOf(participants);
@@ -39,6 +52,29 @@ public final class GroupView {
     /** The fence of the node that has a seat, counted from 0; null if the seat is free or does not exist. */
     public @Nullable Fence holder(int seat) {
         return seat >= 0 && seat < holders.length ? holders[seat] : null;
+    }
+
+    /** Since when the seat that has been free longest is free, by the monotonic clock; {@link Long#MAX_VALUE} if none is. */
+    long vacantSince() {
+        return vacantSince;
+    }
+
+    /**
+     * For a group whose seats are spread, the seats whose holder is to hand them over, each with its next holder.
+     *
+     * @param group the name of this group
+     */
+    public Map<Integer, NodeId> moves(String group) {
+        SeatAssignment assignment = new SeatAssignment(group, Placement.SPREAD, candidates);
+        Map<Integer, NodeId> moves = new HashMap<>();
+        for (int seat = 0; seat < holders.length; seat++) {
+            Fence holder = holders[seat];
+            NodeId assignee = assignment.assignee(seat);
+            if (holder != null && assignee != null && !assignee.equals(holder.holder())) {
+                moves.put(seat, assignee);
+            }
+        }
+        return moves;
     }
 
     /** The participants that are present, ordered by name. */

@@ -1,0 +1,45 @@
+package io.barrel.p2p.internal.state.claim;
+
+import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.shard.PartitionOwnerChanged;
+import io.barrel.p2p.shard.Sharding;
+import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Publishes one {@link PartitionOwnerChanged} for all partitions that go from one owner to another at once. Stateless. */
+public final class ShardEvents implements HolderEvents {
+
+    /** The names of the groups of claims that are shards. */
+    public static final GroupNames NAMES = new GroupNames("shards:", "a group", Sharding.MAX_NAME);
+
+    private record Change(@Nullable NodeId owner, @Nullable NodeId former) {}
+
+    @Override
+    public List<PartitionOwnerChanged> of(String group, GroupView before, GroupView after) {
+        if (!NAMES.matches(group)) {
+            return List.of();
+        }
+        Map<Change, List<Integer>> changes = new LinkedHashMap<>();
+        for (int seat = 0; seat < Math.max(before.seats(), after.seats()); seat++) {
+            NodeId owner = node(after.holder(seat));
+            NodeId former = node(before.holder(seat));
+            if (!Objects.equals(owner, former)) {
+                changes.computeIfAbsent(new Change(owner, former), change -> new ArrayList<>())
+                        .add(seat);
+            }
+        }
+        List<PartitionOwnerChanged> events = new ArrayList<>();
+        changes.forEach((change, partitions) ->
+                events.add(new PartitionOwnerChanged(NAMES.name(group), partitions, change.owner(), change.former())));
+        return events;
+    }
+
+    private static @Nullable NodeId node(@Nullable Fence fence) {
+        return fence == null ? null : fence.holder();
+    }
+}
