@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot;
 
 import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.intThat;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
@@ -53,6 +54,10 @@ public final class MockLeaders {
         given(orders.owners()).willReturn(Map.of(MockNode.SELF, 15));
         given(orders.unowned()).willReturn(1);
         given(orders.conflicting()).willReturn(List.of(MockNode.PASSIVE));
+        given(orders.moving()).willReturn(1);
+        given(orders.held()).willReturn(15);
+        given(orders.owner(intThat(partition -> partition != 7))).willReturn(Optional.of(MockNode.SELF));
+        given(orders.movingTo(3)).willReturn(Optional.of(MockNode.ACTIVE));
         given(orders.acquiring()).willReturn(2);
         given(orders.failed()).willReturn(List.of(7));
         given(shards.groups()).willReturn(List.of(orders));

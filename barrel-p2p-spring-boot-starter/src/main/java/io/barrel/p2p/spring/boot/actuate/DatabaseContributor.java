@@ -3,12 +3,14 @@ package io.barrel.p2p.spring.boot.actuate;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcLeaseArbiter;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.outbox.OutboxRelay;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.BeanFactory;
@@ -27,6 +29,40 @@ final class DatabaseContributor implements EndpointContributor {
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("database", this::describe);
         endpoint.section("database", this::describe);
+        endpoint.check(this::problems);
+    }
+
+    private Stream<Problem> problems() {
+        return Stream.of(
+                        failing(
+                                "store",
+                                part(
+                                        SharedStoreConfig.class,
+                                        store -> store.view().problem().orElse(null))),
+                        failing(
+                                "discovery",
+                                part(
+                                        JdbcDiscovery.class,
+                                        discovery -> discovery.status().failure())),
+                        failing("outbox", part(OutboxRelay.class, OutboxRelay::problem)),
+                        failing(
+                                "lease",
+                                part(
+                                        JdbcLeaseArbiter.class,
+                                        arbiter -> arbiter.status().failure())))
+                .flatMap(Function.identity());
+    }
+
+    private static Stream<Problem> failing(String part, @Nullable String cause) {
+        return cause == null
+                ? Stream.empty()
+                : Stream.of(
+                        Problem.error(
+                                "database_failing",
+                                "database",
+                                part,
+                                cause,
+                                "Read the log of this node, and check the database and the connection pool. The node retries by itself."));
     }
 
     private DatabaseDescriptor describe() {
@@ -41,7 +77,7 @@ final class DatabaseContributor implements EndpointContributor {
                 part(JdbcLeaseArbiter.class, JdbcLeaseArbiter::status));
     }
 
-    private <P, S> @Nullable S part(Class<P> type, Function<P, S> status) {
+    private <P, S> @Nullable S part(Class<P> type, Function<P, @Nullable S> status) {
         P part = beans.getBeanProvider(type).getIfAvailable();
         return part == null ? null : status.apply(part);
     }

@@ -58,6 +58,12 @@ public final class EndpointConfiguration {
         return new NodeSummary(node, operations, access(resolver.getIfAvailable()));
     }
 
+    @Bean
+    @ConditionalOnAvailableEndpoint(P2pEndpoint.class)
+    ProblemContributor p2pProblemContributor(BarrelP2p node) {
+        return new ProblemContributor(node);
+    }
+
     private static Access access(@Nullable EndpointAccessResolver resolver) {
         return resolver == null ? Access.READ_ONLY : resolver.accessFor(P2pEndpoint.ID, Access.READ_ONLY);
     }

@@ -8,9 +8,11 @@ import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
 /** The caches of this node, and how an operator evicts from them on all nodes. */
@@ -35,6 +37,19 @@ final class CacheContributor implements EndpointContributor {
         endpoint.section("caches", () -> CachesDescriptor.of(all(), local.find()));
         endpoint.entries("caches/{cache}", "cache", this::one);
         endpoint.operation("caches/{cache}", "evict", this::evict, "key");
+        endpoint.check(this::problems);
+    }
+
+    private Stream<Problem> problems() {
+        return local.unintended().stream()
+                .map(
+                        manager -> Problem.warning(
+                                "evictions_local",
+                                "caches",
+                                manager.cacheManager(),
+                                "Evictions from this cache manager stay on this node, so other nodes keep outdated values.",
+                                manager.reason()
+                                        + ". If its caches are shared, or meant to be local, set barrel.p2p.cache.enabled=false."));
     }
 
     private List<CachesDescriptor.Cached> all() {

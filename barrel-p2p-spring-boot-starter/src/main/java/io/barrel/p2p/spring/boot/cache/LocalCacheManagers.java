@@ -56,14 +56,20 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
 
     @Override
     public void onApplicationEvent(ContextRefreshedEvent event) {
-        if (enabled && event.getApplicationContext() == context) {
-            find().forEach(local -> log.atWarn()
-                    .log(
-                            "Evictions from the cache manager {} ({}) stay on this node, so other nodes keep outdated values. {}. If its caches are shared, or meant to be local, set barrel.p2p.cache.enabled=false",
-                            local.cacheManager(),
-                            local.type(),
-                            local.reason()));
+        if (event.getApplicationContext() == context) {
+            unintended()
+                    .forEach(local -> log.atWarn()
+                            .log(
+                                    "Evictions from the cache manager {} ({}) stay on this node, so other nodes keep outdated values. {}. If its caches are shared, or meant to be local, set barrel.p2p.cache.enabled=false",
+                                    local.cacheManager(),
+                                    local.type(),
+                                    local.reason()));
         }
+    }
+
+    /** As {@link #find}; none if the application has turned cluster-wide evictions off. */
+    List<LocalManager> unintended() {
+        return enabled ? find() : List.of();
     }
 
     List<LocalManager> find() {

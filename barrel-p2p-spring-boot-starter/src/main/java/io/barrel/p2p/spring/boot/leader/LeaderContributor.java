@@ -11,9 +11,11 @@ import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationCall;
 import io.barrel.p2p.spring.boot.internal.endpoint.P2pOperationException;
+import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.boot.convert.DurationStyle;
@@ -40,6 +42,20 @@ final class LeaderContributor implements EndpointContributor {
         endpoint.pagedSection("leaders", paging -> LeadersDescriptor.of(leaders.elections(), paging));
         endpoint.entries("leaders/{election}", "leader", this::leader);
         endpoint.operation("leaders/{election}", "resign", this::resign, "abstain");
+        endpoint.check(this::problems);
+    }
+
+    private Stream<Problem> problems() {
+        return leaders.elections().stream()
+                .filter(election -> election.vacancy().compareTo(Problem.GRACE_PERIOD) >= 0)
+                .map(election -> Problem.error(
+                        "election_without_leader",
+                        "leaders",
+                        election.name(),
+                        "Nobody leads this election, which has "
+                                + Problem.count(election.candidates().size(), "candidate") + ".",
+                        "Check whether there are fewer candidates than its minimumCandidates, whether they are unfit or have resigned,"
+                                + " and whether an exclusive election gets its lease."));
     }
 
     private LeadersDescriptor.Led leader(String name) {

@@ -30,6 +30,8 @@ record ShardsDescriptor(List<Group> shards, int total, int matching) implements 
      * @param partitions how many partitions it has
      * @param owners the first {@value #LIMIT} participating nodes, ordered by name
      * @param unowned how many partitions have no owner at the moment
+     * @param moving how many partitions their owner is to hand over
+     * @param held how many partitions this node has
      * @param conflicting nodes that get no partitions because they joined with another number of partitions
      * @param acquiring how many partitions this node has whose call of {@code acquired} has not returned yet
      * @param failed the partitions that nobody serves because {@code acquired} threw on this node
@@ -39,11 +41,13 @@ record ShardsDescriptor(List<Group> shards, int total, int matching) implements 
             int partitions,
             List<Owner> owners,
             int unowned,
+            int moving,
+            int held,
             List<String> conflicting,
             int acquiring,
             List<Integer> failed) {
 
-        private static Group of(ShardStatus status) {
+        static Group of(ShardStatus status) {
             return new Group(
                     status.name(),
                     status.partitions(),
@@ -52,6 +56,8 @@ record ShardsDescriptor(List<Group> shards, int total, int matching) implements 
                             .map(owner -> new Owner(owner.getKey().value(), owner.getValue()))
                             .toList(),
                     status.unowned(),
+                    status.moving(),
+                    status.held(),
                     status.conflicting().stream()
                             .limit(LIMIT)
                             .map(NodeId::value)

@@ -145,7 +145,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
         assertJson(get("/leaders/shop/reports"), REPORTS);
         assertJson(get("/shards"), """
                 {"shards": [{"group": "orders", "partitions": 16, "owners": [{"node": "orders@a", "partitions": 15}],
-                             "unowned": 1, "conflicting": ["orders@c"], "acquiring": 2, "failed": [7]}],
+                             "unowned": 1, "moving": 1, "held": 15, "conflicting": ["orders@c"], "acquiring": 2, "failed": [7]}],
                  "total": 1, "matching": 1}""");
         assertJson(get("/schedules"), "{'schedules': [" + INVOICES.formatted("") + "], 'total': 1, 'matching': 1}");
         assertJson(get("/schedules/invoices"), INVOICES.formatted(INVOICES_RAN));
@@ -204,6 +204,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
     @CsvSource({
         "/nonsense,          unknown_section",
         "/nonsense/entry,    unknown_section",
+        "/shards/nonsense,   unknown_group",
         "/views/orders@b,    unknown_path",
         "/trust/orders@zzz,  unknown_node",
         "/trust/nonsense,    unknown_node",
@@ -494,6 +495,35 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
 
     private static String pin(String source) {
         return PIN.formatted(MockNode.KEY.fingerprint(), source);
+    }
+
+    @Test
+    void groupShowsTheOwnerOfEachPartition() {
+        String group = """
+                {"group": "orders", "partitions": 16, "owners": [{"node": "orders@a", "partitions": 15}], "unowned": 1,
+                 "moving": 1, "held": 15, "conflicting": ["orders@c"], "acquiring": 2, "failed": [7],
+                 "assignments": [%s], "total": 16, "matching": %d}""";
+
+        assertJson(get("/shards/orders?partition=0"), group.formatted("{'partition': 0, 'owner': 'orders@a'}", 1));
+        assertJson(get("/shards/orders?partition=16"), group.formatted("", 0));
+        assertJson(get("/shards?name=orders&state=unowned"), group.formatted("{'partition': 7}", 1));
+        assertJson(
+                get("/shards?name=orders&state=moving"),
+                group.formatted("{'partition': 3, 'owner': 'orders@a', 'movingTo': 'orders@b'}", 1));
+        assertJson(
+                get("/shards?name=orders&search=@A&offset=7&limit=1"),
+                group.formatted("{'partition': 8, 'owner': 'orders@a'}", 15));
+        assertFailure(get("/shards/orders?state=lost"), 400, "malformed_input");
+        assertFailure(get("/shards/orders?partition=-1"), 400, "malformed_input");
+    }
+
+    @Test
+    void problemsSayWhatIsWrongAndWhatToDo() {
+        assertJson(get("/problems"), """
+                {"severity": "error", "errors": 1, "warnings": 0, "total": 1,
+                 "problems": [{"code": "partitions_without_owner", "severity": "error", "section": "shards", "name": "orders",
+                               "cause": "Nobody serves 1 partition: acquired threw on this node.",
+                               "action": "Read the log of this node and fix the cause, or stop the node so that others take over."}]}""");
     }
 
     private static void assertFailure(HttpResponse<String> response, int status, String error) {

@@ -47,6 +47,9 @@ class P2pEndpointJmxTests {
                             "leader",
                             "locks",
                             "shards",
+                            "shard",
+                            "findPartitions",
+                            "problems",
                             "sync",
                             "schedules",
                             "schedule",
@@ -67,6 +70,10 @@ class P2pEndpointJmxTests {
                             "overlay");
             assertThat(invoke(context, "summary").toString()).contains("id=orders@a");
             assertThat(invoke(context, "trustedKey", "orders@b").toString()).contains("source=tofu");
+            assertThat(invoke(context, "problems").toString()).contains("code=partitions_without_owner");
+            assertThat(invoke(context, "findPartitions", "orders", "3", "", "", "", "")
+                            .toString())
+                    .contains("assignments=[{partition=3, owner=orders@a, movingTo=orders@b}]");
             mock.publish(new NodeLeft());
             assertThat(invoke(context, "events").toString()).contains("type=node_left");
             assertThat(invoke(context, "overlay").toString()).contains("neighbours=[{node=orders@b");

@@ -107,6 +107,10 @@ class StoreInDatabaseTests {
             JsonNode failing = next.json("/p2p").at("/database/store");
             assertThat(failing.get("pending").asInt()).isOne();
             assertThat(failing.get("problem").asString()).contains("database is not available");
+            assertThat(next.json("/p2p/problems").get("problems"))
+                    .extracting(problem -> problem.path("code").asString() + " "
+                            + problem.path("name").asString())
+                    .contains("database_failing store");
 
             jdbc.execute("alter table away rename to p2p_entry");
             await().atMost(PATIENCE)

@@ -414,6 +414,7 @@ class RemindersInOutboxTests {
         });
         b.drain();
         assertThat(b.relay.status().skipped()).isOne();
+        assertThat(b.relay.problem()).contains("cannot be applied: 1");
 
         cluster.advance(Duration.ofMinutes(3));
 
@@ -449,12 +450,13 @@ class RemindersInOutboxTests {
         CompletionStage<Void> stage = transaction.execute(status -> a.schedule("a"));
         database.autoCommit(jdbc -> jdbc.update("alter table p2p_outbox rename to away"));
 
-        until(() -> a.relay.status().lastFailure() != null);
+        until(() -> a.relay.status().lastFailure() != null && a.relay.problem() != null);
         assertThat(stage).isCompleted();
         assertThat(a.relay.status().pending()).isPositive();
 
         database.autoCommit(jdbc -> jdbc.update("alter table away rename to p2p_outbox"));
         until(() -> a.relay.status().pending() == 0 && table.read(null).isEmpty());
+        until(() -> a.relay.problem() == null);
         assertThat(output).containsOnlyOnce("Cannot empty p2p_outbox");
     }
 

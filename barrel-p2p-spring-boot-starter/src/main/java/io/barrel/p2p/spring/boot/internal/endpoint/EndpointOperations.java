@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.endpoint;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class EndpointOperations {
     private final Map<Route, EndpointOperation> routes = new LinkedHashMap<>();
     private final Map<String, EndpointOperation> byName = new LinkedHashMap<>();
     private final Map<String, Supplier<? extends @Nullable Object>> lines = new LinkedHashMap<>();
+    private final List<Supplier<Stream<Problem>>> checks = new ArrayList<>();
 
     private EndpointOperations() {}
 
@@ -49,6 +51,11 @@ public final class EndpointOperations {
         if (lines.putIfAbsent(key, value) != null) {
             throw new IllegalArgumentException("The summary of the p2p endpoint has two lines '" + key + "'");
         }
+    }
+
+    /** Adds a check for problems. It is polled, also while the node is stopped, and must not block. */
+    public void check(Supplier<Stream<Problem>> check) {
+        checks.add(check);
     }
 
     /** Adds {@code GET /p2p/{name}}, and an operation of the same name over JMX. */
@@ -143,6 +150,11 @@ public final class EndpointOperations {
 
     public Collection<EndpointOperation> all() {
         return byName.values();
+    }
+
+    /** What all checks find now. */
+    public Stream<Problem> problems() {
+        return checks.stream().flatMap(Supplier::get);
     }
 
     /** The lines of the summary whose value is not null. */

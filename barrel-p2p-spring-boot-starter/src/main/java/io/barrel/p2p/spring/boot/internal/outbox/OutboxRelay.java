@@ -105,6 +105,16 @@ public final class OutboxRelay implements SmartLifecycle {
                 committed.size() + left.get() + skipped, skipped, recovered.get(), failures.get(), lastFailure);
     }
 
+    /** Why rows stay in the outbox at present; null if nothing is wrong. Needs no statement. Any thread. */
+    public @Nullable String problem() {
+        OutboxStatus.Failure last = lastFailure;
+        if (failing && last != null) {
+            return last.message();
+        }
+        int rows = skipped;
+        return rows == 0 ? null : "Rows of p2p_outbox that cannot be applied: " + rows + ".";
+    }
+
     /** Applies all rows, and only then lets the node fire reminders. Throws if the table cannot be read. */
     @Override
     public void start() {

@@ -1,0 +1,68 @@
+package io.barrel.p2p.spring.boot.actuate;
+
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.NodeFailure;
+import io.barrel.p2p.engine.NodeInfo;
+import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
+import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
+import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
+import java.util.stream.Stream;
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+
+/** Lists the problems that all contributors find, and adds those of the node as a whole. */
+@RegisterReflectionForBinding(ProblemsDescriptor.class)
+final class ProblemContributor implements EndpointContributor {
+
+    private final BarrelP2p node;
+
+    ProblemContributor(BarrelP2p node) {
+        this.node = node;
+    }
+
+    @Override
+    public void contribute(EndpointOperations endpoint) {
+        endpoint.section("problems", () -> ProblemsDescriptor.of(endpoint.problems()));
+        endpoint.check(this::stateProblems);
+        endpoint.check(this::storeProblems);
+    }
+
+    private Stream<Problem> stateProblems() {
+        NodeFailure failure = node.failure().orElse(null);
+        if (failure != null) {
+            return Stream.of(Problem.error(
+                    "node_stopped",
+                    "node",
+                    null,
+                    "An error has stopped the node: " + failure.problem(),
+                    failure.remedy()));
+        }
+        return switch (node.node().map(NodeInfo::state).orElse(NodeState.STOPPED)) {
+            case STOPPED ->
+                Stream.of(Problem.warning(
+                        "node_stopped",
+                        "node",
+                        null,
+                        "The node is stopped.",
+                        "Start it, unless the application is starting or stopping."));
+            case ISOLATED ->
+                Stream.of(Problem.error(
+                        "node_isolated",
+                        "views",
+                        null,
+                        "This node has lost all its peers, and keeps trying its contacts.",
+                        "Check that the other nodes run, and that UDP passes between them and this one."));
+            case JOINING, ALONE, JOINED, LEFT -> Stream.empty();
+        };
+    }
+
+    private Stream<Problem> storeProblems() {
+        return node.store().problem().stream()
+                .map(failure -> Problem.error(
+                        "store_failing",
+                        "store",
+                        null,
+                        String.valueOf(failure.getMessage()),
+                        "Check the free space and the permissions of the data directory. The node retries by itself."));
+    }
+}
