@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The results of one figure in two cases, such as QUIC alone and this library.
@@ -69,6 +70,13 @@ public record Comparison(Figure figure, List<Double> first, List<Double> second)
     /** The ratio of the medians. */
     double ratio() {
         return median(second) / median(first);
+    }
+
+    /** By how much the second case exceeds the first, in each round. */
+    List<Double> differences() {
+        return IntStream.range(0, first.size())
+                .mapToObj(round -> second.get(round) - first.get(round))
+                .toList();
     }
 
     /** The median, and the least and the greatest value, as a cell of a table. */

@@ -26,15 +26,26 @@ public final class Starts {
         Settings settings = Settings.ofSystem();
         Path output = settings.output().resolveSibling("start.md");
         Files.createDirectories(output.toAbsolutePath().getParent());
-        Files.writeString(
-                output,
-                Pair.heading(settings.rounds() + " starts of each")
-                        + Comparison.table(
-                                Stream.concat(run(settings, false).stream(), run(settings, true).stream())
-                                        .toList(),
-                                "Without the starter",
-                                "With it"));
+        List<Comparison> results = new ArrayList<>(run(settings, false));
+        results.addAll(run(settings, true));
+        Files.writeString(output, Pair.heading(settings.rounds() + " starts of each") + table(results));
         System.out.println(Files.readString(output));
+    }
+
+    /** What the starter adds is the median of the differences within a round, because the speed of a machine drifts. */
+    static String table(List<Comparison> results) {
+        StringBuilder table =
+                new StringBuilder("| What | Unit | Without the starter | With it | Added |\n|---|---|---|---|---|\n");
+        for (Comparison result : results) {
+            table.append("| %s | %s | %s | %s | %s |\n"
+                    .formatted(
+                            result.figure().what(),
+                            result.figure().unit(),
+                            Comparison.cell(result.first()),
+                            Comparison.cell(result.second()),
+                            Comparison.cell(result.differences())));
+        }
+        return table.toString();
     }
 
     /**
