@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +38,7 @@ final class ConnectionRegistry {
     private final ConnectionDemux demux;
     private final AddressSockets sockets;
     private final KeepAliveScheduler keepAlives;
-    private final Executor afterRead;
+    private final ReadCompleteExecutor afterRead;
 
     private final Set<QuicConnection> open = new LinkedHashSet<>();
     private final Set<QuicLink> linked = new LinkedHashSet<>();
@@ -64,7 +63,7 @@ final class ConnectionRegistry {
             Function<InetSocketAddress, Optional<Route>> routes,
             ConnectionDemux demux,
             AddressSockets sockets,
-            Executor afterRead) {
+            ReadCompleteExecutor afterRead) {
         this.routes = routes;
         this.demux = demux;
         this.sockets = sockets;
@@ -117,7 +116,7 @@ final class ConnectionRegistry {
     }
 
     /** Runs tasks that send something; see {@link ReadCompleteExecutor}. */
-    Executor afterRead() {
+    ReadCompleteExecutor afterRead() {
         return afterRead;
     }
 

@@ -397,6 +397,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
         @Override
         public void arrived(int bytes) {
             keepAlive.onBytesReceived(bytes);
+            connections.afterRead().onData(bytes);
         }
 
         @Override

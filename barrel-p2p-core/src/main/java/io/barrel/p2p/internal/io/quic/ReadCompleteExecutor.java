@@ -13,14 +13,30 @@ final class ReadCompleteExecutor implements Executor {
     private final Executor loop;
     private final Queue<Runnable> waiting = new ArrayDeque<>();
     private boolean reading;
+    private int packets;
+    private int dataBytes;
 
     ReadCompleteExecutor(Executor loop) {
         this.loop = loop;
     }
 
-    /** Packets are being read, until {@link #end}. */
+    /** A packet is read. Tasks are deferred until {@link #end}. */
     void begin() {
         reading = true;
+        packets++;
+    }
+
+    /** That many bytes have arrived on a data lane. */
+    void onData(int bytes) {
+        dataBytes += bytes;
+    }
+
+    /**
+     * Whether the acknowledgement may wait for a reply: it is for one small message, and nothing else is to be sent. That for
+     * two packets must not wait (RFC 9000, section 13.2.2).
+     */
+    boolean mayDelayAck() {
+        return packets == 1 && dataBytes > 0 && dataBytes <= PathMtu.UNPROBED && waiting.isEmpty();
     }
 
     /** Runs the tasks, and those that they add. If one fails, the loop runs the others. */
@@ -31,6 +47,8 @@ final class ReadCompleteExecutor implements Executor {
             }
         } finally {
             reading = false;
+            packets = 0;
+            dataBytes = 0;
             waiting.forEach(loop::execute);
             waiting.clear();
         }

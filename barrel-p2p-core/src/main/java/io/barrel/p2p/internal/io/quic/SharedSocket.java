@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.base.concurrent.SpinWait;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
@@ -34,6 +35,10 @@ final class SharedSocket extends AbstractChannel {
     /** To the peer a packet that cannot be written is like any lost packet. */
     private static final ChannelFutureListener CHECKED = written -> LinkageGuard.check(written.cause());
 
+    /** How long an acknowledgement waits for a reply. It is short, because no packet is read meanwhile. */
+    private static final long ACK_DELAY_NANOS = 50_000;
+
+    private final SpinWait ackDelay = new SpinWait(ACK_DELAY_NANOS);
     private final ChannelConfig config = new DefaultChannelConfig(this);
     private final AddressSockets sockets;
     private final ReadCompleteExecutor afterRead;
@@ -221,7 +226,13 @@ final class SharedSocket extends AbstractChannel {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext ctx) {
-            readComplete();
+            if (afterRead.mayDelayAck() && ackDelay.until(SpinningSelectStrategy.pendingTasks(eventLoop()))) {
+                // Behind the task, which is likely to send the reply or the next request: one datagram then carries
+                // both.
+                eventLoop().execute(LinkageGuard.task(SharedSocket.this::readComplete));
+            } else {
+                readComplete();
+            }
         }
 
         @Override

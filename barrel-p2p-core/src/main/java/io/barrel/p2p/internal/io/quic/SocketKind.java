@@ -31,11 +31,15 @@ enum SocketKind {
     EPOLL {
         @Override
         EventLoopGroup loop(ThreadFactory threads) {
+            SpinningSelectStrategy strategy = new SpinningSelectStrategy();
+            EventLoopGroup group;
             try {
-                return new SingleThreadIoEventLoop(null, threads, EpollIoHandler.newFactory());
+                group = new SingleThreadIoEventLoop(null, threads, EpollIoHandler.newFactory(0, () -> strategy));
             } catch (NoClassDefFoundError netty41) {
-                return new EpollEventLoopGroup(1, threads);
+                group = new EpollEventLoopGroup(1, threads, () -> strategy);
             }
+            strategy.attach(group.next());
+            return group;
         }
 
         @Override

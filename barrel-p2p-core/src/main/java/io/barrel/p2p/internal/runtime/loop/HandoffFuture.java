@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.loop;
 
+import io.barrel.p2p.internal.base.concurrent.SpinWait;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -18,6 +19,8 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
     @SuppressWarnings("rawtypes") // an updater knows no parameters
     private static final AtomicReferenceFieldUpdater<HandoffFuture, @Nullable Object> WAITER =
             AtomicReferenceFieldUpdater.newUpdater(HandoffFuture.class, Object.class, "waiter");
+
+    private static final SpinWait SPIN = new SpinWait(SpinWait.MAX_NANOS);
 
     private final int internalStages;
 
@@ -88,6 +91,9 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
             });
         }
         long startNanos = System.nanoTime();
+        if (nanos > SpinWait.MAX_NANOS) {
+            SPIN.until(() -> waiter != self || isDone());
+        }
         while (waiter == self && !isDone() && !self.isInterrupted()) {
             long remaining = nanos - (System.nanoTime() - startNanos);
             if (remaining <= 0) {

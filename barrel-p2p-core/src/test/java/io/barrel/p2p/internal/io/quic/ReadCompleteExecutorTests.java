@@ -49,4 +49,27 @@ class ReadCompleteExecutorTests {
         onLoop.forEach(Runnable::run);
         assertThat(run).containsExactly("next");
     }
+
+    @Test
+    void onlyTheAcknowledgementOfOneSmallMessageMayWait() {
+        afterRead.begin();
+        assertThat(afterRead.mayDelayAck()).as("no data").isFalse();
+        afterRead.onData(PathMtu.UNPROBED);
+        assertThat(afterRead.mayDelayAck()).isTrue();
+        afterRead.onData(1);
+        assertThat(afterRead.mayDelayAck()).as("large").isFalse();
+        afterRead.end();
+
+        afterRead.begin();
+        afterRead.onData(1);
+        assertThat(afterRead.mayDelayAck()).isTrue();
+        afterRead.begin();
+        assertThat(afterRead.mayDelayAck()).as("two packets").isFalse();
+        afterRead.end();
+
+        afterRead.begin();
+        afterRead.onData(1);
+        afterRead.execute(() -> {});
+        assertThat(afterRead.mayDelayAck()).as("something to send").isFalse();
+    }
 }
