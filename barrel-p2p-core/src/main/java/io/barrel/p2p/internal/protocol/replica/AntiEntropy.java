@@ -290,11 +290,16 @@ final class AntiEntropy {
         if (current != round) {
             return; // The application was notified of a change, and that ended the session.
         }
-        if (invalid < 0) {
+        if (invalid < 0 || isLeftToPeer(round, peerSummary)) {
             end(now);
         } else {
             proceed(round, peerSummary, now);
         }
+    }
+
+    /** A neighbour that fetches a whole copy would get it once more from each node that pushes. */
+    private boolean isLeftToPeer(SyncRound round, @Nullable ReplicaSummary peer) {
+        return !round.handsOver && peer != null && neighbours.contains(round.peer()) && listener.isCopying(peer);
     }
 
     /** The archived removals that end entries of a peer. */

@@ -30,6 +30,11 @@ interface SyncListener {
         return false;
     }
 
+    /** Whether a neighbour in that state lacks many entries, and fetches them in sync sessions of its own. */
+    default boolean isCopying(ReplicaSummary peer) {
+        return false;
+    }
+
     /** Whether an entry may have been removed while this node was down, so that no peer gets it. */
     default boolean isInDoubt(ReplicaEntry entry) {
         return false;

@@ -414,6 +414,15 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return !full && !peer.full() && (!isSynchronized() || peer.horizon() == history.horizon());
     }
 
+    /** An unsynchronized copy polls its neighbours. This one must need no completed session itself. */
+    @Override
+    public boolean isCopying(ReplicaSummary peer) {
+        return isSynchronized()
+                && !peer.isSynchronized()
+                && !peer.full()
+                && table.tree.size() - peer.entries() > EntryChunk.MAX_ENTRIES;
+    }
+
     @Override
     public boolean isInDoubt(ReplicaEntry entry) {
         return lineages.isInDoubt(entry);

@@ -78,6 +78,28 @@ class SynchronizationTests {
     }
 
     @Test
+    void joinerGetsEachEntryOnceHoweverManyNeighboursItHas() {
+        founder(5_000);
+        net.start("second", Map.of());
+        net.start("third", Map.of());
+        net.run(Duration.ofSeconds(5));
+        Node joiner = net.start("joiner", Map.of());
+        assertThat(entriesWhenSynchronized(joiner)).isEqualTo(5_000);
+        net.run(Duration.ofSeconds(5));
+        assertThat(joiner.replica.entriesReceived()).isEqualTo(5_000);
+    }
+
+    @Test
+    void joinerThatCopiesStillPassesOnItsOwnEntries() {
+        Node founder = founder(5_000);
+        Node joiner = empty("joiner");
+        joiner.put("own", "v");
+        net.link(joiner, founder);
+        assertThat(entriesWhenSynchronized(joiner)).isEqualTo(5_001);
+        assertThat(founder.get("own")).isEqualTo("v");
+    }
+
+    @Test
     void nodesThatStartTogetherWaitForEntriesFromSeveralHopsAway() {
         Node founder = founder(3_000);
         net.stop(founder);
