@@ -4,9 +4,10 @@ import io.barrel.p2p.internal.base.text.Redaction;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.map.MapListener;
 import java.util.Collection;
-import java.util.Iterator;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,6 +38,10 @@ final class MapListenerDispatcher<K, V> {
     private final Executor executor;
     private final Executor retryExecutor;
     private final Set<ByteString> pendingKeys = ConcurrentHashMap.newKeySet();
+
+    /** The same keys in order. The set never shrinks, so to iterate it would take as long as when it was largest. */
+    private final Queue<ByteString> queue = new ConcurrentLinkedQueue<>();
+
     private final AtomicReference<Task> task = new AtomicReference<>(Task.NONE);
     private volatile boolean closed;
     private volatile boolean suspended;
@@ -69,11 +74,17 @@ final class MapListenerDispatcher<K, V> {
     void notifyOf(Collection<ByteString> keys) {
         if (only == null || only.serialized().identity() != null) {
             // Which key a form stands for is found out later: this may be the loop.
-            pendingKeys.addAll(keys);
+            keys.forEach(this::enqueue);
         } else if (keys.contains(only.serialized().form())) {
-            pendingKeys.add(only.serialized().form());
+            enqueue(only.serialized().form());
         }
         scheduleDrain();
+    }
+
+    private void enqueue(ByteString key) {
+        if (pendingKeys.add(key)) {
+            queue.add(key);
+        }
     }
 
     /** The node has started again: a task that waited when it stopped may have been dropped. */
@@ -101,10 +112,11 @@ final class MapListenerDispatcher<K, V> {
     void close() {
         closed = true;
         pendingKeys.clear();
+        queue.clear();
     }
 
     private void scheduleDrain() {
-        if (!closed && !suspended && !pendingKeys.isEmpty() && task.compareAndSet(Task.NONE, Task.QUEUED)) {
+        if (!closed && !suspended && !queue.isEmpty() && task.compareAndSet(Task.NONE, Task.QUEUED)) {
             try {
                 executor.execute(this::run);
             } catch (RejectedExecutionException e) {
@@ -124,16 +136,15 @@ final class MapListenerDispatcher<K, V> {
             return;
         }
         try {
-            Iterator<ByteString> keys = pendingKeys.iterator();
-            while (keys.hasNext()) {
+            for (int left = pendingKeys.size(); left > 0; left--) {
                 // An interrupt was meant for the call before. Cleared first: a stop suspends, then interrupts.
                 Thread.interrupted();
-                if (closed || suspended) {
+                ByteString key = closed || suspended ? null : queue.poll();
+                if (key == null) {
                     return;
                 }
-                ByteString key = keys.next();
                 // Removed before it is read: a later change is notified again.
-                keys.remove();
+                pendingKeys.remove(key);
                 notifyOf(key);
             }
         } finally {

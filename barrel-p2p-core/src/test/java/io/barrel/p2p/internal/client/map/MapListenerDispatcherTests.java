@@ -12,6 +12,7 @@ import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.MapListener;
 import io.barrel.p2p.map.MapOptions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +32,7 @@ class MapListenerDispatcherTests {
     private final Deque<Runnable> tasks = new ArrayDeque<>();
     private final Deque<Runnable> later = new ArrayDeque<>();
     private final AtomicInteger calls = new AtomicInteger();
+    private final List<String> notified = new ArrayList<>();
     private Runnable during = () -> {};
     private Optional<StateGateway> node = Optional.empty();
     private boolean refusing;
@@ -42,6 +45,7 @@ class MapListenerDispatcherTests {
         @Override
         public void removed(String key) {
             calls.incrementAndGet();
+            notified.add(key);
             during.run();
         }
     }
@@ -55,6 +59,16 @@ class MapListenerDispatcherTests {
                 new Counting(),
                 executor,
                 later::add);
+    }
+
+    @Test
+    void pendingKeysAreTakenFromAQueueThatHasEachOnce() {
+        listening(tasks::add)
+                .notifyOf(Stream.of("c", "a", "c", "b")
+                        .map(ByteString::copyFromUtf8)
+                        .toList());
+        tasks.remove().run();
+        assertThat(notified).containsExactly("c", "a", "b");
     }
 
     @Test
