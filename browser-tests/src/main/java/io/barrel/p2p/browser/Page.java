@@ -50,12 +50,13 @@ public abstract class Page {
                         """, panel, term).stream().findFirst().orElse("");
     }
 
-    /** The rows of a table, with {@code |} between the cells. */
+    /** The rows of a table, with {@code |} between the cells. Details that are open below a row are left out. */
     public final List<String> rows(String panel, String caption) {
         return browser.strings("""
                 const tables = [...document.querySelectorAll(`#${arguments[0]} table`)];
                 const table = tables.find(one => one.caption.textContent === arguments[1]);
-                return [...table.tBodies[0].rows].map(row => [...row.cells].map(cell => cell.textContent).join(" | "));
+                return table && [...table.tBodies[0].rows].filter(row => !row.matches(".details"))
+                    .map(row => [...row.cells].map(cell => cell.textContent).join(" | "));
                 """, panel, caption);
     }
 

@@ -31,18 +31,25 @@ class P2pConsole {
 
     /** The files that the browser loads. */
     static final List<String> FILES = List.of(
-            "choice.js",
+            "address.js",
+            "advice.js",
             "cluster.js",
             "console.css",
             "console.js",
             "dom.js",
             "drawing.js",
+            "format.js",
+            "header.js",
             "icon.svg",
+            "layout.js",
             "names.js",
             "node.js",
             "operation.js",
+            "pager.js",
             "panel-authentication.js",
+            "panel-backups.js",
             "panel-caches.js",
+            "panel-conflicts.js",
             "panel-connections.js",
             "panel-database.js",
             "panel-events.js",
@@ -54,15 +61,19 @@ class P2pConsole {
             "panel-members.js",
             "panel-node.js",
             "panel-overlay.js",
+            "panel-problems.js",
             "panel-reminders.js",
+            "panel-replication.js",
             "panel-services.js",
             "panel-shards.js",
             "panel-streams.js",
-            "panels.js",
+            "poller.js",
+            "problems.js",
             "room.js",
-            "rotation.js",
             "runs.js",
-            "table.js");
+            "table.js",
+            "text.js",
+            "views.js");
 
     private static final MimeType HTML = text("html");
 

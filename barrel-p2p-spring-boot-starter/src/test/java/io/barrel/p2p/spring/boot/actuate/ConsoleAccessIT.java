@@ -4,6 +4,10 @@ import static io.barrel.p2p.browser.Page.awaitPage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.spring.boot.RoleInCookie;
 import jakarta.servlet.Filter;
@@ -13,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -64,12 +69,13 @@ class ConsoleAccessIT extends InBrowserTest {
     void readOnlyEndpointHasNoOperationsWhateverTheWebServer() {
         try (NodeApplication readOnly = start("read-only", WebApplicationType.REACTIVE, List.of())) {
             page().open(readOnly.uri("/actuator/p2p"));
-
-            awaitPage(() -> assertThat(page().fact("keys", "Fingerprint"))
-                    .isEqualTo(readOnly.info().fingerprint()));
+            awaitPage(() -> assertThat(browser().text("#health")).isEqualTo("No problems"));
+            assertThat(page().tone()).isEqualTo("good");
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("read-only");
-            assertThat(browser().has(By.tagName("button"))).isFalse();
-            assertThat(browser().has(By.cssSelector("#database[hidden]"))).isTrue();
+
+            assertNoButtons(readOnly);
+            assertThat(page().fact("keys", "Fingerprint"))
+                    .isEqualTo(readOnly.info().fingerprint());
             page().leave();
         }
     }
@@ -84,14 +90,13 @@ class ConsoleAccessIT extends InBrowserTest {
                 UNRESTRICTED,
                 "management.endpoint.p2p.roles=OPERATOR")) {
             page().open(application.uri("/actuator/p2p"));
-            awaitPage(() -> assertThat(page().fact("keys", "Fingerprint"))
-                    .isEqualTo(application.info().fingerprint()));
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("read-only");
-            assertThat(browser().has(By.tagName("button"))).isFalse();
+            assertNoButtons(application);
 
             browser().run("document.cookie = 'role=OPERATOR; path=/'");
 
             rotateIdentity();
+            page().show("overview");
             assertThat(page().fact("this-node", "Endpoint")).isEqualTo("unrestricted");
             browser().run("document.cookie = 'role=; path=/; max-age=0'");
             page().leave();
@@ -162,12 +167,8 @@ class ConsoleAccessIT extends InBrowserTest {
         try (Site other = new Site(frame)) {
             browser().open(other.address());
             browser().enterFrame();
-            awaitPage(() -> {
-                assertThat(page().fact("this-node", "Endpoint")).isEqualTo("unrestricted");
-                assertThat(page().fact("keys", "Fingerprint")).isNotEmpty();
-            });
-            assertThat(browser().has(By.tagName("button"))).isFalse();
-            assertThat(browser().has(By.cssSelector("#database[hidden]"))).isTrue();
+            awaitPage(() -> assertThat(page().fact("this-node", "Endpoint")).isEqualTo("unrestricted"));
+            assertNoButtons(guarded());
             page().leave();
         }
     }
@@ -178,18 +179,45 @@ class ConsoleAccessIT extends InBrowserTest {
 
         browser().network(false);
         awaitPage(() -> assertThat(page().status()).startsWith("No answer since "));
+        assertThat(page().tone()).isEqualTo("bad");
+        assertThat(browser().has(By.cssSelector("#health[hidden]"))).isTrue();
         browser().network(true);
 
         awaitPage(() -> assertThat(page().status()).isEqualTo("Live"));
         assertThat(awaitComplaints(1)).allMatch(text -> text.contains("net::ERR_INTERNET_DISCONNECTED"));
     }
 
+    /** Goes through the views with a job, a reminder, an election and a key, each of which has buttons for an operator. */
+    private void assertNoButtons(NodeApplication application) {
+        BarrelP2p node = application.node();
+        node.schedules().schedule("invoices", Recurrence.every(Duration.ofDays(1)), run -> {});
+        node.reminders().schedule("trials", "alice", Reminder.in(Duration.ofDays(1)));
+        node.leaders().campaign("rollup");
+        node.maps().map("flags", MapFormat.TEXT, MapFormat.TEXT).put("sale", "true");
+
+        page().show("jobs");
+        page().openRow("reminders", "trials");
+        assertNoButtonsBeside("invoices", "alice");
+        page().show("leaders");
+        awaitPage(() -> assertThat(page().rows("leaders", "Elections by name"))
+                .anyMatch(row -> row.startsWith("rollup | " + application.name())));
+        assertNoButtonsBeside("rollup");
+        page().show("data");
+        page().openRow("maps", "flags");
+        assertNoButtonsBeside("sale", "no backup");
+        assertThat(browser().has(By.cssSelector("#database[hidden]"))).isTrue();
+        page().show("security");
+        assertNoButtonsBeside("Fingerprint");
+    }
+
+    private void assertNoButtonsBeside(String... texts) {
+        awaitPage(() -> assertThat(browser().text("main")).contains(texts));
+        assertThat(browser().has(By.tagName("button"))).isFalse();
+    }
+
     private void rotateIdentity() {
-        awaitPage(() ->
-                assertThat(browser().has(page().button("rotate/identity"))).isTrue());
-        browser().find(page().button("rotate/identity")).click();
-        browser().find(By.cssSelector("dialog button.decisive")).click();
-        awaitPage(() -> assertThat(page().panel("keys")).contains("Rotate identity: done."));
+        page().show("security");
+        page().operate("Rotate identity");
     }
 
     private NodeApplication guarded() {

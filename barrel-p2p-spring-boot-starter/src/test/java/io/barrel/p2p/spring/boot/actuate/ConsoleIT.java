@@ -7,8 +7,10 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.map.MapFormat;
+import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.schedule.JobOptions;
+import io.barrel.p2p.schedule.JobStatus;
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.schedule.Reminders;
@@ -21,7 +23,10 @@ import io.barrel.p2p.spring.boot.NodeApplication;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamHandler;
 import io.barrel.p2p.wire.NodeId;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,13 +34,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
@@ -46,14 +55,20 @@ import org.springframework.boot.WebApplicationType;
 class ConsoleIT extends InBrowserTest {
 
     private static final String MARKUP = "<img src=x onerror=\"window.struck=1\"><script>window.struck=1</script>";
-    private static final String LEADERS = "Leader of each election";
-    private static final String JOBS = "Runs of each job, in the time zone of this browser";
+    private static final String LEADERS = "Elections by name";
+    private static final String JOBS = "Jobs by name";
     private static final String LAST_RUNS = "Last runs, latest first";
-    private static final String TRIALS = "trial-ends";
-    private static final String MOMENT = "\\d+ \\w+, \\d\\d:\\d\\d:\\d\\d";
+    private static final String MEMBERS = "Members of the cluster, newest change first";
+    private static final String GROUPS = "Groups by name";
+    private static final String REMINDERS = "Reminders, failed ones first";
+    private static final String ENTRIES = "Entries by key";
+    private static final String UNPAID = "orders/unpaid";
+    private static final String LONG_FAILURE = "The bank refused the batch. ".repeat(12) + "Call it.";
+    private static final String MOMENT = "\\d+ \\w+( \\d{4})?, \\d\\d:\\d\\d:\\d\\d";
     private static final String TIME = "\\d+(\\.\\d+)? ms";
 
     private final List<NodeApplication> applications = new ArrayList<>();
+    private final List<String> fired = new CopyOnWriteArrayList<>();
     private @Nullable Path directory;
 
     @BeforeAll
@@ -63,13 +78,17 @@ class ConsoleIT extends InBrowserTest {
                 .node();
         List.of("exports", "rollup").forEach(node.leaders()::campaign);
         awaitPage(() -> assertThat(node.leaders().isLeader("exports")).isTrue());
-        NodeApplication second = application("two", WebApplicationType.NONE, "barrel.p2p.metadata.note=" + MARKUP);
+        NodeApplication second = application(
+                "two",
+                WebApplicationType.NONE,
+                "barrel.p2p.metadata.note=" + MARKUP,
+                "barrel.p2p.metadata.console=http://:8081/actuator/p2p");
         NodeApplication third = application("three", WebApplicationType.NONE);
         second.node().services().register("prices", Map.of("currency", "EUR"), MessageHandler.consuming(message -> {}));
         second.node().services().register(MARKUP, Map.of("<b>", MARKUP), MessageHandler.consuming(message -> {}));
         List.of("exports", MARKUP).forEach(second.node().leaders()::campaign);
-        divide(node, "mailboxes", 8);
-        divide(second.node(), "mailboxes", 8);
+        divide(node, "mailboxes", 32);
+        divide(second.node(), "mailboxes", 32);
         divide(second.node(), MARKUP, 1);
         second.node().schedules().schedule("invoices", Recurrence.every(Duration.ofDays(1)), run -> {});
         second.node().maps().map(MARKUP, MapFormat.TEXT, MapFormat.TEXT).put(MARKUP, MARKUP);
@@ -80,22 +99,32 @@ class ConsoleIT extends InBrowserTest {
                 throw new IllegalStateException(MARKUP);
             }
         });
+        second.node().schedules().schedule("settlement", Recurrence.every(Duration.ofDays(1)), noRetry, run -> {
+            throw new IllegalStateException(LONG_FAILURE);
+        });
+        awaitPage(
+                () -> assertThat(second.node().schedules().runNow("settlement")).succeedsWithin(Duration.ofMinutes(1)));
         remind(second.node().reminders());
         awaitPage(() -> assertThat(third.node().shards().groups()).hasSize(2));
         divide(third.node(), "mailboxes", 9);
         strangerKnocks();
     }
 
-    /** One reminder that fails, two that wait, and one that nobody handles. */
-    private static void remind(Reminders reminders) {
-        reminders.handle(TRIALS, occurrence -> {
-            if (occurrence.job().equals(MARKUP)) {
+    /** Two reminders that fail, one of them only once, 25 that wait, and one that nobody handles. */
+    private void remind(Reminders reminders) {
+        reminders.handle(UNPAID, occurrence -> {
+            boolean again = fired.contains(occurrence.job());
+            fired.add(occurrence.job());
+            if (occurrence.job().equals(MARKUP) || (occurrence.job().equals("retried") && !again)) {
                 throw new IllegalStateException(MARKUP);
             }
         });
-        reminders.schedule(TRIALS, MARKUP, Reminder.in(Duration.ZERO).attempts(1));
-        reminders.schedule(TRIALS, "alice", Reminder.in(Duration.ofDays(3)));
-        reminders.schedule(TRIALS, "bob", Reminder.in(Duration.ofDays(4)));
+        List.of(MARKUP, "retried")
+                .forEach(name -> reminders.schedule(
+                        UNPAID, name, Reminder.in(Duration.ZERO).attempts(1)));
+        Instant first = Instant.parse("2099-03-01T12:00:00Z");
+        IntStream.range(10, 35)
+                .forEach(order -> reminders.schedule(UNPAID, "order-" + order, Reminder.at(first.plusSeconds(order))));
         reminders.schedule(MARKUP, "carol", Reminder.at(Instant.now().minus(Duration.ofHours(1))));
     }
 
@@ -150,6 +179,50 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
+    void problemsAreThoseOfTheEndpointAndColourTheHeader() {
+        awaitPage(() -> {
+            List<String> reported = first().json("/p2p/problems")
+                    .path("problems")
+                    .valueStream()
+                    .map(problem -> problem.path("code").asString() + " "
+                            + problem.path("name").asString("this node"))
+                    .toList();
+            assertThat(page().problems())
+                    .contains("job_failing settlement", "reminders_failed " + UNPAID)
+                    .isEqualTo(reported);
+            assertThat(browser().text("#health")).isEqualTo(reported.size() + " problems");
+        });
+        assertThat(page().tone()).isEqualTo("bad");
+
+        assertThat(page().panel("problems"))
+                .contains("The bank refused the batch.")
+                .doesNotContain("Call it.");
+        page().click(By.xpath("//li[a/span='settlement']//summary"));
+        assertThat(page().panel("problems")).contains(LONG_FAILURE);
+        page().openTables();
+        page().assertAccessible();
+        page().assertFitsPhone();
+    }
+
+    @Test
+    void problemLeadsToItsRowWhoseAddressCanBeOpenedAgain() {
+        page().follow("job_failing", "settlement");
+        awaitPage(() -> assertThat(page().openRows()).containsExactly("settlement"));
+        assertThat(browser().text("tr.details .action")).isNotBlank();
+
+        browser().run("history.back()");
+        page().follow("reminders_failed", UNPAID);
+        awaitPage(() -> assertThat(page().openRows()).containsExactly(UNPAID));
+        String address = String.valueOf(browser().run("return location.href"));
+        page().leave();
+        browser().open(URI.create(address));
+
+        awaitPage(() -> assertThat(page().rows("reminders", REMINDERS))
+                .allMatch(row -> row.contains(" | failed | "))
+                .anyMatch(row -> row.startsWith(MARKUP + " | failed | – | – | 1 | IllegalStateException: " + MARKUP)));
+    }
+
+    @Test
     void drawingShowsTheNodeItsPeersAndTheRoundTripsBetween() {
         assertThat(browser().text("#node")).isEqualTo("orders@one");
         awaitPage(() -> assertThat(page().edges())
@@ -176,10 +249,10 @@ class ConsoleIT extends InBrowserTest {
 
         awaitPage(() -> {
             assertThat(page().nodes()).containsExactlyInAnyOrder("orders@one", "orders@two", "orders@three");
-            assertThat(page().rows("members", "Members of the cluster, newest change first"))
-                    .anyMatch(row -> row.startsWith("orders@four | left | "));
             assertThat(page().panel("events")).contains("orders@four left the cluster: left");
         });
+        page().show("members");
+        assertThat(page().rows("members", MEMBERS)).anyMatch(row -> row.startsWith("orders@four | left | "));
     }
 
     @Test
@@ -197,6 +270,7 @@ class ConsoleIT extends InBrowserTest {
                         .strings("return [...document.querySelectorAll('.events li')].map(e => e.dataset.sequence)"))
                 .satisfies(sequences -> assertThat(sequences.get(0)).isEqualTo("" + sequences.size()))
                 .endsWith("1");
+        page().show("members");
         awaitPage(() ->
                 assertThat(page().names("services", "Instances by service")).contains("parcels"));
     }
@@ -208,32 +282,54 @@ class ConsoleIT extends InBrowserTest {
 
     @Test
     void whatOthersCallThemselvesIsTextAndNothingElse() {
+        awaitPage(() -> assertThat(page().panel("events")).contains("orders@two offers the service " + MARKUP));
+        assertNoMarkup();
+        page().show("members");
         awaitPage(() -> {
-            assertThat(page().rows("members", "Members of the cluster, newest change first"))
-                    .anyMatch(row -> row.contains("note " + MARKUP));
+            assertThat(page().rows("members", MEMBERS)).anyMatch(row -> row.contains("note " + MARKUP));
             assertThat(page().rows("services", "Instances by service"))
                     .anyMatch(row -> row.startsWith(MARKUP + " | orders@two | ") && row.endsWith("<b> " + MARKUP))
                     .anyMatch(row -> row.startsWith("prices | orders@two | ") && row.endsWith("currency EUR"));
-            assertThat(page().rows("leaders", LEADERS)).contains(MARKUP + " | orders@two | orders@two");
-            assertThat(page().panel("events")).contains("orders@two offers the service " + MARKUP);
         });
+        assertNoMarkup();
+        page().show("leaders");
+        awaitPage(
+                () -> assertThat(page().rows("leaders", LEADERS)).contains(MARKUP + " | orders@two | orders@two | –"));
+        assertNoMarkup();
+        page().show("data");
+        page().openRow("maps", MARKUP);
+        page().ask("Remove " + MARKUP);
+        assertThat(browser().text("dialog")).startsWith("Remove " + MARKUP + "?");
+        assertNoMarkup();
+    }
 
+    private void assertNoMarkup() {
         assertThat(
                         browser()
                                 .strings(
-                                        "return [...document.querySelectorAll('main img, main script, main b')].map(e => e.outerHTML)"))
+                                        "return [...document.querySelectorAll(':is(main, dialog) :is(img, script, b)')].map(e => e.outerHTML)"))
                 .isEmpty();
         assertThat(browser().run("return typeof window.struck")).isEqualTo("undefined");
     }
 
     @Test
+    void consoleOfAMemberIsShownWithItsHost() {
+        page().show("members");
+        page().openRow("members", "orders@two");
+
+        assertThat(page().fact("members", "Console")).matches("http://(localhost|127\\.0\\.0\\.1):8081/actuator/p2p");
+        assertThat(page().panel("members")).doesNotContain("http://:");
+    }
+
+    @Test
     void leaderResignsWhenTheQuestionIsAnsweredWithYes() {
+        page().show("leaders");
         awaitPage(() -> assertThat(page().rows("leaders", LEADERS))
                 .contains(
-                        "exports | orders@oneResign… | orders@one, orders@two",
-                        "rollup | orders@oneResign… | orders@one"));
+                        "exports | orders@one | orders@one, orders@two | Resign…",
+                        "rollup | orders@one | orders@one | Resign…"));
 
-        page().tabTo("[data-operation='leaders/exports']");
+        page().tabTo("[aria-label='Resign from exports…']");
         browser().press(Keys.ENTER);
         assertThat(browser().text("dialog"))
                 .startsWith("Resign from exports?")
@@ -242,7 +338,7 @@ class ConsoleIT extends InBrowserTest {
         browser().press(Keys.ENTER);
 
         awaitPage(() -> {
-            assertThat(page().panel("leaders")).contains("Resign from exports: done.");
+            assertThat(page().result()).contains("Resign from exports: done.");
             assertThat(page().rows("leaders", LEADERS)).anyMatch(row -> row.startsWith("exports | orders@two | "));
         });
         assertThat(page().hasFocus("#leaders"))
@@ -252,12 +348,22 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void shardsAreThoseOfEachNode() {
-        awaitPage(() -> assertThat(page().rows("shards", "Partitions of each group"))
-                .contains(MARKUP + " | 1 | orders@two 1 | 0")
+    void shardsAreThoseOfEachNodeAndAPartitionIsFoundByItsNumber() {
+        page().show("leaders");
+        awaitPage(() -> assertThat(page().rows("shards", GROUPS))
+                .contains(MARKUP + " | 1 | 0 | 0 | orders@two 1")
                 .anyMatch(row -> row.matches(
-                        "mailboxes \\| 8 \\| orders@one [1-7]orders@two [1-7]orders@three conflicting \\| 0")));
+                        "mailboxes \\| 32 \\| 0 \\| 0 \\| orders@one \\d+orders@two \\d+orders@three conflicting")));
+        page().openRow("shards", "mailboxes");
         assertThat(page().panel("shards")).contains("A conflicting node gets no partitions");
+
+        page().search("Partition or node", "17");
+
+        String owner = first().json("/p2p/shards?name=mailboxes")
+                .at("/assignments/17/owner")
+                .asString();
+        awaitPage(() ->
+                assertThat(page().rows("shards", "Owner of each partition")).containsExactly("17 | " + owner + " | –"));
     }
 
     @Test
@@ -272,87 +378,155 @@ class ConsoleIT extends InBrowserTest {
                 .shards()
                 .join("broken", ShardOptions.builder().partitions(2).build(), throwing);
         try (group) {
-            awaitPage(() -> assertThat(page().rows("shards", "Partitions of each group"))
-                    .contains("broken | 2 | orders@one 0this node 2 failed | 2"));
-            assertThat(page().panel("shards")).contains("Nobody serves a failed partition");
-        }
-    }
-
-    @Test
-    void mapsAreShownWithTheNumberOfTheirEntries() {
-        awaitPage(() -> assertThat(page().rows("maps", "Entries of each map")).containsExactly(MARKUP + " | 1 | –"));
-    }
-
-    @Test
-    void jobsAreShownWithTheirNextRunAndTheirLastFailure() {
-        String midnight = "\\d+ \\w+, 00:00:00";
-        awaitPage(() -> assertThat(page().rows("jobs", JOBS))
-                .hasSize(2)
-                .anyMatch(row ->
-                        row.matches("invoices \\| every 24h \\| " + midnight + " \\| – \\| – \\| 0 \\| – \\| .+"))
-                .anyMatch(row -> row.matches(Pattern.quote(MARKUP) + " \\| every 2s \\| " + MOMENT + " \\| " + MOMENT
-                        + " \\| orders@two \\| 1 \\| " + MOMENT + " at orders@two, given up after 1 attempt: .*"
-                        + Pattern.quote(MARKUP) + " \\| .+")));
-    }
-
-    @Test
-    void jobIsPausedAndResumedWhenTheQuestionIsAnsweredWithYes() {
-        for (String change : List.of("Pause", "Resume")) {
-            awaitPage(
-                    () -> browser().find(page().labelled(change + " invoices…")).click());
-            browser().find(By.cssSelector("dialog button.decisive")).click();
+            page().follow("partitions_without_owner", "broken");
             awaitPage(() -> {
-                assertThat(page().panel("jobs")).contains(change + " invoices: done.");
-                assertThat(page().panel("jobs").contains("paused")).isEqualTo(change.equals("Pause"));
+                assertThat(page().rows("shards", GROUPS))
+                        .contains("broken | 2 | 0 | 2 | orders@one 0this node 2 failed");
+                assertThat(page().panel("shards")).contains("Nobody serves a failed partition");
             });
+            // Its details would ask for a group that is gone.
+            page().leave();
         }
     }
 
     @Test
-    void lastRunsAreThoseOfTheJobThatIsChosen() {
-        awaitPage(() -> assertThat(page().names("jobs", JOBS)).containsExactlyInAnyOrder("invoices", MARKUP));
-        page().choose("jobs", MARKUP);
+    void keysOfAMapAreListedWithoutTheirValuesAndEdited() {
+        ReplicatedMap<String, String> flags = second().maps().map("shop/flags", MapFormat.TEXT, MapFormat.TEXT);
+        flags.put("beta", "secret");
+        flags.put("sale", "secret");
+        page().show("data");
+        page().openRow("maps", "shop/flags");
+        awaitPage(() -> assertThat(page().rows("maps", "Maps by name"))
+                .containsExactlyInAnyOrder(MARKUP + " | 1 | –", "shop/flags | 2 | –"));
+        awaitPage(() -> assertThat(page().rows("maps", ENTRIES))
+                .containsExactly("beta | ****** | Edit…Remove…", "sale | ****** | Edit…Remove…"));
+
+        page().operate("Edit beta", "on");
+        page().operate("Remove sale");
+        page().operate("Put a key into shop/flags", "a/b", "new");
+
+        awaitPage(() -> {
+            assertThat(flags.get("beta")).hasValue("on");
+            assertThat(flags.get("sale")).isEmpty();
+            assertThat(flags.get("a/b")).hasValue("new");
+            assertThat(page().names("maps", ENTRIES)).containsExactly("a/b", "beta");
+        });
+    }
+
+    @Test
+    void backupIsWrittenAndListed() throws IOException {
+        page().show("data");
+
+        page().operate("Make a backup");
+
+        String files = "Files beside the store, newest first";
+        awaitPage(() -> assertThat(page().rows("backups", files))
+                .singleElement()
+                .asString()
+                .contains("B | "));
+        String name = page().names("backups", files).get(0);
+        try (Stream<Path> written = Files.walk(Objects.requireNonNull(directory).resolve("one"))) {
+            assertThat(written.filter(file -> file.endsWith(name)))
+                    .singleElement()
+                    .satisfies(file -> assertThat(file).isNotEmptyFile());
+        }
+    }
+
+    @Test
+    void jobsAreShownWithTheirRunsAndTheirLastFailure() {
+        page().show("jobs");
+        awaitPage(() -> assertThat(page().rows("jobs", JOBS))
+                .anyMatch(row ->
+                        row.matches("invoices \\| scheduled \\| every 24h \\| .+, 00:00:00 \\| – \\| – \\| – \\| .+"))
+                .anyMatch(row -> row.matches(
+                        Pattern.quote(MARKUP) + " \\| scheduled \\| every 2s \\| " + MOMENT + " \\| " + MOMENT
+                                + " \\| orders@two \\| IllegalStateException: " + Pattern.quote(MARKUP) + " \\| .+")));
+
+        page().openRow("jobs", MARKUP);
+        assertThat(page().fact("jobs", "Last failure")).matches(MOMENT + " on orders@two, given up after 1 attempt");
         awaitPage(() -> assertThat(page().rows("jobs", LAST_RUNS))
                 .hasSizeBetween(2, 20)
                 .allMatch(row -> row.matches(
-                        MOMENT + " \\| " + MOMENT + " \\| \\d+ ms \\| orders@two \\| 1 \\| (done|given up.*)")));
-        page().choose("jobs", "invoices");
+                        MOMENT + " \\| " + MOMENT + " \\| \\d+ ms \\| orders@two \\| 1 \\| (done|given up) \\| .+")));
+        assertNoMarkup();
+        page().openRow("jobs", "invoices");
         awaitPage(() -> assertThat(page().rows("jobs", LAST_RUNS)).containsExactly("None has ended yet."));
     }
 
     @Test
-    void reminderIsRunNowOrRemovedWhenTheQuestionIsAnsweredWithYes() {
-        awaitPage(() -> assertThat(page().rows("reminders", "Reminders of each topic"))
-                .hasSize(2)
-                .anyMatch(row -> row.startsWith(TRIALS + " | ") && row.endsWith(" | 2 | 0 | 1 | orders@two"))
-                .anyMatch(row -> row.startsWith(MARKUP + " | ") && row.endsWith(" | 0 | 1 | 0 | no node")));
-        page().choose("reminders", TRIALS);
-        String all = "Reminders of this topic, failed ones first";
-        awaitPage(() -> assertThat(page().rows("reminders", all))
-                .hasSize(3)
-                .first()
-                .asString()
-                .startsWith(MARKUP + " | failed | – | – | 1 | java.lang.IllegalStateException: " + MARKUP));
-        page().assertAccessible();
+    void jobIsPausedAndResumed() {
+        page().show("jobs");
 
-        browser().find(page().labelled("Run alice now…")).click();
-        assertThat(browser().text("dialog")).startsWith("Run alice now?");
-        browser().find(By.cssSelector("dialog button.decisive")).click();
-        awaitPage(() -> {
-            assertThat(page().panel("reminders")).contains("Run alice now: done.");
-            assertThat(page().rows("reminders", LAST_RUNS))
-                    .hasSize(2)
-                    .anyMatch(row -> row.startsWith("alice | ") && row.endsWith(" | orders@two | 1 | done"));
-        });
+        page().operate("Pause invoices");
+        awaitPage(() -> assertThat(pausedJobs()).containsExactly("invoices"));
 
-        browser().find(page().labelled("Remove bob…")).click();
-        browser().find(By.cssSelector("dialog button.decisive")).click();
-        awaitPage(() -> assertThat(page().names("reminders", all)).containsExactly(MARKUP, "alice"));
-        assertThat(first().node().reminders().find(TRIALS, "bob")).isEmpty();
+        page().operate("Resume invoices");
+        awaitPage(() -> assertThat(pausedJobs()).isEmpty());
+    }
+
+    private List<String> pausedJobs() {
+        return second().schedules().jobs().stream()
+                .filter(job -> job.pausedSince().isPresent())
+                .map(JobStatus::name)
+                .toList();
+    }
+
+    @Test
+    void jobIsRunAndInterrupted() {
+        List<String> happened = new CopyOnWriteArrayList<>();
+        second().schedules()
+                .schedule(
+                        "reports/daily",
+                        Recurrence.every(Duration.ofDays(1)),
+                        JobOptions.builder().attempts(1).build(),
+                        run -> {
+                            happened.add("started");
+                            try {
+                                new CountDownLatch(1).await();
+                            } catch (InterruptedException e) {
+                                happened.add("interrupted");
+                            }
+                        });
+        page().show("jobs");
+
+        page().operate("Run reports/daily now");
+        awaitPage(() -> assertThat(happened).containsExactly("started"));
+
+        page().operate("Interrupt reports/daily");
+        awaitPage(() -> assertThat(happened).containsExactly("started", "interrupted"));
+    }
+
+    @Test
+    void reminderIsFoundOnALaterPageOrByItsNameAndFiredOrCancelled() {
+        page().show("jobs");
+        page().openRow("reminders", UNPAID);
+        awaitPage(() ->
+                assertThat(page().names("reminders", REMINDERS)).hasSize(20).doesNotContain("order-33", "order-34"));
+
+        page().click(By.cssSelector("tr.details [aria-label='Next page']"));
+        page().operate("Cancel order-34");
+        awaitPage(
+                () -> assertThat(second().reminders().find(UNPAID, "order-34")).isEmpty());
+
+        page().search("Search reminders", "er-33");
+        awaitPage(() -> assertThat(page().rows("reminders", REMINDERS))
+                .containsExactly("order-33 | waiting | 1 Mar 2099, 12:00:33 | – | 0 | – | Fire now…Cancel…"));
+        page().operate("Fire order-33 now");
+        awaitPage(() -> assertThat(fired).containsOnlyOnce("order-33").doesNotContain("order-34"));
+    }
+
+    @Test
+    void failedReminderIsFiredAgain() {
+        page().follow("reminders_failed", UNPAID);
+
+        page().operate("Fire retried now");
+
+        awaitPage(() -> assertThat(fired).filteredOn("retried"::equals).hasSize(2));
     }
 
     @Test
     void gossipConnectionsAndAuthenticationAreThoseOfTheNode() {
+        page().show("members");
         awaitPage(() -> {
             List<String> edges = new ArrayList<>();
             first().json("/p2p/gossip")
@@ -372,6 +546,7 @@ class ConsoleIT extends InBrowserTest {
                                 + " \\| identity \\| " + TIME + " \\| " + traffic
                                 + " \\| \\d+\\.\\d % \\| \\d+ (s|min) \\| " + traffic + " \\| "
                                 + traffic)));
+        page().show("security");
         awaitPage(() -> {
             assertThat(page().rows("authentication", "Failures by reason"))
                     .hasSize(1)
@@ -391,6 +566,7 @@ class ConsoleIT extends InBrowserTest {
                 .toCompletableFuture()
                 .join();
         stream.write(ByteBuffer.allocate(10_000)).toCompletableFuture().join();
+        page().show("members");
 
         awaitPage(() -> assertThat(page().rows("streams", "Open streams, newest first"))
                 .singleElement()
@@ -406,30 +582,30 @@ class ConsoleIT extends InBrowserTest {
     void identityIsRotatedWhenTheQuestionIsAnsweredWithYes() {
         String before = first().info().fingerprint();
 
-        browser().find(page().button("rotate/identity")).click();
+        page().show("security");
+        page().ask("Rotate identity");
         assertThat(browser().text("dialog")).startsWith("Rotate identity?").contains("new Ed25519 identity");
         browser().find(By.cssSelector("dialog button:not(.decisive)")).click();
         awaitPage(() -> assertThat(page().asks()).isFalse());
         assertThat(first().info().fingerprint()).isEqualTo(before);
 
-        browser().find(page().button("rotate/identity")).click();
-        browser().find(By.cssSelector("dialog button.decisive")).click();
+        page().operate("Rotate identity");
 
-        awaitPage(() -> assertThat(page().panel("keys")).contains("Rotate identity: done."));
         String after = first().info().fingerprint();
         assertThat(after).isNotEqualTo(before);
-        awaitPage(() -> {
-            assertThat(page().fact("keys", "Fingerprint")).isEqualTo(after);
-            assertThat(page().panel("events")).contains("This node has a new key pair, fingerprint " + after);
-        });
+        awaitPage(() -> assertThat(page().fact("keys", "Fingerprint")).isEqualTo(after));
+        page().show("overview");
+        awaitPage(() ->
+                assertThat(page().panel("events")).contains("This node has a new key pair, fingerprint " + after));
     }
 
     @Test
     void refusalOfTheNodeIsReportedInItsOwnWords() {
-        browser().find(page().button("rotate/rollback-certificate")).click();
-        browser().find(By.cssSelector("dialog button.decisive")).click();
+        page().show("security");
+        page().ask("Roll back certificate");
+        page().confirm();
 
-        awaitPage(() -> assertThat(page().panel("keys"))
+        awaitPage(() -> assertThat(browser().text("dialog"))
                 .contains("Roll back certificate: not done. There is nothing to roll back to"));
         awaitComplaint("/p2p/rotate/rollback-certificate", "409");
     }
@@ -444,14 +620,17 @@ class ConsoleIT extends InBrowserTest {
         browser().press(Keys.ARROW_LEFT);
         awaitPage(() -> assertThat(page().clusterEdges()).isEmpty());
 
-        page().tabTo("summary");
+        page().tabTo("#overlay summary");
         browser().press(Keys.ENTER);
         assertThat(page().panel("overlay")).contains("Active view, oldest first");
 
         String before = first().info().fingerprint();
-        page().tabTo("[data-operation='rotate/identity']");
+        page().tabTo("nav a[href='#/security']");
         browser().press(Keys.ENTER);
-        assertThat(page().focused()).isEqualTo("Cancel");
+        awaitPage(() -> assertThat(page().panel("keys")).contains("Rotate identity…"));
+        page().tabTo("[aria-label='Rotate identity…']");
+        browser().press(Keys.ENTER);
+        assertThat(page().focused()).isEqualTo("Close");
         browser().press(Keys.TAB);
         assertThat(page().focused()).isEqualTo("Rotate identity");
         browser().press(Keys.ESCAPE);
@@ -461,17 +640,25 @@ class ConsoleIT extends InBrowserTest {
     }
 
     @Test
-    void everybodyCanUseIt() {
+    @Tag("pre-release")
+    void everybodyCanUseEachViewOnAPhoneToo() {
         page().openTables();
+        for (String view : ConsolePage.VIEWS) {
+            page().show(view);
+            page().assertAccessible();
+            page().assertFitsPhone();
+        }
+        page().show("jobs");
+        page().openRow("reminders", UNPAID);
+        awaitPage(() -> assertThat(page().rows("reminders", REMINDERS)).hasSize(20));
         page().assertAccessible();
-        browser().find(page().button("rotate/identity")).click();
+        page().assertFitsPhone();
+        page().ask("Pause invoices");
         page().assertAccessible();
     }
 
-    @Test
-    void phoneShowsItWithoutScrollingAside() {
-        page().openTables();
-        page().assertFitsPhone();
+    private BarrelP2p second() {
+        return applications.get(1).node();
     }
 
     private NodeApplication first() {

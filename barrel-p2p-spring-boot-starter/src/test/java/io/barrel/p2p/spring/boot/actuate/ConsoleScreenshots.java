@@ -2,15 +2,11 @@ package io.barrel.p2p.spring.boot.actuate;
 
 import static io.barrel.p2p.browser.Page.awaitPage;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.browser.Browser;
-import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.messaging.MessageHandler;
-import io.barrel.p2p.schedule.Recurrence;
-import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.NodeApplication;
-import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.test.QuicCluster;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
@@ -38,8 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ConsoleScreenshots {
 
     private static final Path IMAGES = Path.of("../docs/images");
-    private static final int DESK = 1120;
-    private static final int PHONE = 390;
+    private static final int DESK = 1400;
+    private static final int PHONE = 400;
     private static final int MOST_BYTES = 200_000;
 
     /** The font of an interface in place of what a machine without a desktop has. */
@@ -78,35 +74,22 @@ class ConsoleScreenshots {
     }
 
     @Test
-    void threeNodesAndOneThatDied(@TempDir Path directory) throws IOException {
-        List<String> names = List.of("orders@eu-1", "orders@eu-2", "payments@us-1", "payments@us-2");
-        try (NodeApplication application = application(directory, names.get(0));
-                QuicCluster others = others(application, names)) {
-            awaitPage(() -> assertThat(alive(application)).isEqualTo(4));
-            others.crash(others.node(2));
-            others.nodes().stream().limit(2).forEach(node -> use(node.p2p()));
-            others.node(0).p2p().streams().accept("backup", stream -> {});
-            PeerStream backup = application
-                    .node()
-                    .streams()
-                    .open(NodeId.of(names.get(1)), "backup")
-                    .toCompletableFuture()
-                    .join();
-            backup.write(ByteBuffer.allocate(100_000));
-            page().open(application.uri("/actuator/p2p"));
-            awaitPage(() -> {
-                others.node(0).p2p().gossip().publish("news", ByteBuffer.allocate(100));
-                others.node(1).p2p().gossip().publish("news", ByteBuffer.allocate(100));
-                assertThat(page().rows("members", "Suspicions, newest first"))
-                        .anyMatch(row -> row.startsWith("payments@us-2 | confirmed"));
-                assertThat(page().nodes()).hasSize(3);
-                assertThat(page().rows("services", "Instances by service")).hasSize(3);
-                assertThat(page().rows("leaders", "Leader of each election")).hasSize(1);
-                assertThat(page().panel("jobs")).matches("(?s).*invoices.*@.*");
-                assertThat(page().panel("streams")).contains("backup");
-            });
-            photographAll("console-3");
-            photograph("console-panels", DESK, "#keys");
+    void clusterWithProblems(@TempDir Path directory) throws IOException {
+        try (TroubledCluster cluster = new TroubledCluster(directory)) {
+            browser().size(DESK, 900, 1);
+            page().open(cluster.orders.uri("/actuator/p2p"));
+            await().atMost(Duration.ofMinutes(3))
+                    .untilAsserted(() -> assertThat(page().problems()).hasSize(10));
+            photograph("console-problems", DESK, "#problems");
+            browser().size(PHONE, 844, 2);
+            photograph("console-problems-phone", PHONE, ".problems > li:nth-child(4)");
+
+            browser().size(DESK, 900, 1);
+            page().show("jobs");
+            page().openRow("reminders", TroubledCluster.UNPAID);
+            awaitPage(() -> assertThat(page().panel("reminders")).contains("order-10406"));
+            photograph("console-jobs", DESK, "#reminders");
+            page().leave();
         }
     }
 
@@ -134,7 +117,11 @@ class ConsoleScreenshots {
                 others.nodes().forEach(node -> node.p2p().gossip().publish("news", ByteBuffer.allocate(100)));
                 assertThat(page().panel("overlay")).matches("(?s).*12 members report .*, 1\\d lazy\\..*");
             });
-            photographAll("console-12");
+            browser().size(DESK, 900, 1);
+            browser().look("dark");
+            photograph("console-12-dark", DESK, "#overlay");
+            browser().look("light");
+            page().leave();
         }
     }
 
@@ -167,15 +154,6 @@ class ConsoleScreenshots {
         return cluster;
     }
 
-    /** Gives the panels something to show. */
-    private static void use(BarrelP2p node) {
-        node.leaders().campaign("rollup");
-        node.schedules().schedule("invoices", Recurrence.every(Duration.ofSeconds(5)), run -> {});
-        node.reminders().handle("trial-ends", reminder -> {});
-        node.reminders().schedule("trial-ends", "alice", Reminder.in(Duration.ofDays(3)));
-        node.maps().map("flags", MapFormat.TEXT, MapFormat.TEXT).put("sale", "true");
-    }
-
     private static void offer(Registration services, String node) {
         services.register(
                 node.substring(0, node.indexOf('@')),
@@ -191,17 +169,6 @@ class ConsoleScreenshots {
 
     private static int alive(NodeApplication application) {
         return application.json("/p2p").path("members").path("alive").asInt();
-    }
-
-    private void photographAll(String name) throws IOException {
-        browser().size(DESK, 900, 1.25);
-        photograph(name + "-light", DESK, "#overlay");
-        browser().look("dark");
-        photograph(name + "-dark", DESK, "#overlay");
-        browser().look("light");
-        browser().size(PHONE, 844, 2);
-        photograph(name + "-phone", PHONE, "#overlay");
-        browser().size(DESK, 900, 1);
     }
 
     /** The page from its head to the end of one of its parts. */

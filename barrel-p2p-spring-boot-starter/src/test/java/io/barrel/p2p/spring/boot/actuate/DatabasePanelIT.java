@@ -46,6 +46,7 @@ class DatabasePanelIT extends InBrowserTest {
             Duration patience = Duration.ofSeconds(30);
             assertThat(prices.put("tea", "3")).succeedsWithin(patience);
             page().open(node.uri("/actuator/p2p"));
+            page().show("data");
             awaitPage(() -> assertThat(page().fact("database", "Maps")).startsWith("1 entry, 0 tombstones as of"));
             assertThat(page().fact("database", "Store")).isEqualTo("ok no change is pending");
 
@@ -55,6 +56,10 @@ class DatabasePanelIT extends InBrowserTest {
             awaitPage(() -> assertThat(page().fact("database", "Store"))
                     .startsWith("failing 1 change pending for")
                     .contains("The database is not available"));
+            page().show("overview");
+            awaitPage(() -> assertThat(page().problems()).contains("database_failing store"));
+            page().follow("database_failing", "store");
+            awaitPage(() -> assertThat(page().hasFocus("#database")).isTrue());
             assertThat(prices.get("tea")).hasValue("4");
             page().assertAccessible();
             page().leave();

@@ -113,6 +113,24 @@ class DrawingIT extends InBrowserTest {
         awaitPage(() -> assertThat(page().status()).isEqualTo("Live"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "store_failing, store, replication",
+        "not_synchronized, sync, replication",
+        "node_isolated, views, connections",
+        "node_stopped, node, members"
+    })
+    void problemOfTheNodeItselfLeadsToItsPanel(String code, String section, String panel) {
+        cluster().is(List.of("orders@one"));
+        cluster().warns(code, section);
+        page().open(cluster().page());
+
+        page().follow(code, "this node");
+
+        awaitPage(() -> assertThat(page().hasFocus("#" + panel)).isTrue());
+        assertThat(page().tone()).isEqualTo("warn");
+    }
+
     private DrawnCluster cluster() {
         return Objects.requireNonNull(cluster);
     }

@@ -26,6 +26,7 @@ final class DrawnCluster implements AutoCloseable {
     private final JsonMapper json = new JsonMapper();
     private final HttpServer server;
     private volatile List<String> names = List.of();
+    private volatile List<Object> problems = List.of();
 
     DrawnCluster() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -36,6 +37,12 @@ final class DrawnCluster implements AutoCloseable {
     /** From now on these are the members. */
     void is(List<String> members) {
         names = List.copyOf(members);
+    }
+
+    /** From now on the node reports this warning about itself. */
+    void warns(String code, String section) {
+        problems = List.of(Map.of(
+                "code", code, "severity", "warning", "section", section, "cause", "It is so.", "action", "Mend it."));
     }
 
     URI page() {
@@ -105,6 +112,16 @@ final class DrawnCluster implements AutoCloseable {
                         0,
                         "access",
                         "read_only");
+            case "/problems" ->
+                Map.of(
+                        "severity",
+                        problems.isEmpty() ? "ok" : "warning",
+                        "problems",
+                        problems,
+                        "total",
+                        problems.size());
+            case "/caches" -> Map.of("caches", List.of(), "local", List.of(), "total", 0);
+            case "/store" -> Map.of("files", List.of(), "total", 0);
             case "/views" ->
                 Map.of(
                         "active",

@@ -33,7 +33,7 @@ class P2pConsoleTests {
                 assertThat(imports(name)).isSubsetOf(P2pConsole.FILES);
             }
         }
-        assertThat(imports("panels.js"))
+        assertThat(imports("views.js"))
                 .containsExactlyElementsOf(P2pConsole.FILES.stream()
                         .filter(name -> name.startsWith("panel-"))
                         .toList());

@@ -108,14 +108,19 @@ class WholeClusterIT extends InBrowserTest {
     void memberThatDiesIsSuspectedThenDeadAndHistoryReportsWhoseWordThatIs() {
         TestNode victim = others().node(4);
         others().crash(victim);
+        page().show("members");
 
         awaitPage(() -> {
             assertThat(page().rows("members", "Suspicions, newest first"))
                     .anyMatch(row ->
                             row.matches("n5@test \\| confirmed \\| n\\d+@test \\| " + REASON + " \\| .+:.+ \\| .+:.+"));
-            assertThat(page().rows("members", MEMBERS))
-                    .anyMatch(row -> row.matches("n5@test \\| dead \\| .* \\| n\\d+@test \\| " + REASON));
+            assertThat(page().rows("members", MEMBERS)).anyMatch(row -> row.startsWith("n5@test | dead | "));
         });
+        page().openRow("members", "n5@test");
+        assertThat(page().fact("members", "Accuser")).matches("n\\d+@test");
+        assertThat(page().fact("members", "Reason")).matches(REASON);
+        page().show("overview");
+        page().showWholeCluster();
         awaitPage(() -> assertThat(page().nodes()).hasSize(11).doesNotContain("n5@test"));
         awaitPage(() -> assertThat(page().panel("events"))
                 .containsPattern("cannot reach n5@test: " + REASON)
@@ -131,6 +136,7 @@ class WholeClusterIT extends InBrowserTest {
             others().nodes().forEach(node -> node.p2p().gossip().publish("news", new byte[100]));
             assertThat(page().panel("overlay")).matches("(?s).*: [1-9]\\d* eager, [1-9]\\d* lazy\\..*");
         });
+        page().show("members");
         // All edges of one node may belong to the tree.
         awaitPage(() -> {
             GossipStatus status = application().node().gossip().status();

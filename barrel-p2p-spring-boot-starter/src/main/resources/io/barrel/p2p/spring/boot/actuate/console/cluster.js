@@ -31,7 +31,7 @@ export function together(overlay) {
 export function consoles(self, members) {
     const own = self.address ? new URL(`http://${self.address}`).hostname : null;
     const links = new Map();
-    for (const member of members.filter(({node, console}) => console && node !== self.id)) {
+    for (const member of members.filter(({node, console}) => console && URL.canParse(console) && node !== self.id)) {
         const address = new URL(member.console);
         if (address.hostname === own) {
             address.hostname = location.hostname;

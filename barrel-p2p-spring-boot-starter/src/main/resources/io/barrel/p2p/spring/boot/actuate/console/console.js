@@ -1,130 +1,69 @@
-// Reads the data of the panels periodically, and shows whether the node answers.
+// Shows the view that the address names, and keeps it and the header up to date.
 
-import {element, refreshAges, say} from "./dom.js";
-import {read, Refused} from "./node.js";
-import {panels} from "./panels.js";
+import {currentView} from "./address.js";
+import {refreshAges} from "./format.js";
+import {showHeader} from "./header.js";
+import {Layout} from "./layout.js";
+import {SUMMARY} from "./node.js";
+import {afterOperation} from "./operation.js";
+import {Poller} from "./poller.js";
+import {views} from "./views.js";
 
-const PERIOD_MILLIS = 2000;
+const main = document.getElementById("panels");
+const poller = new Poller(() => [SUMMARY, "problems", ...layout.reads()], onAnswer);
+let layout = null;
+/** Whether the row or panel that the address names has yet to be scrolled to. */
+let arriving = false;
 
-const status = document.getElementById("status");
-const answers = {};
-const reading = new Set();
-const lastText = new Map();
-let timer = null;
-let silentSince = null;
-
-/** The frame of a panel: a landmark with a heading, its content, and a line for an error. */
-function open(panel) {
-    const count = element("span", {class: "count"});
-    const title = element("h2", {id: `${panel.id}-title`}, panel.title, " ", count);
-    const problem = element("p", {class: "problem", hidden: ""});
-    const section = element("section",
-        {id: panel.id, class: `panel ${panel.size}`, "aria-labelledby": `${panel.id}-title`, tabindex: "-1"}, title);
-    const link = element("li", {}, element("a", {href: `#${panel.id}`}, panel.title));
-    const show = (visible) => [section, link].forEach((part) => part.toggleAttribute("hidden", !visible));
-    show(!panel.optional);
-    const shown = panel.build({count: (text) => say(count, text), look, show});
-    section.append(shown.content, problem);
-    document.getElementById("panels").append(section);
-    document.getElementById("jump").append(link);
-    const details = panel.details ?? (() => []);
-    return {needs: panel.reads, reads: () => [...panel.reads(), ...details()], update: shown.update, problem};
+function onAddress() {
+    const view = views.find(({id}) => id === currentView()) ?? views[0];
+    if (view !== layout?.view) {
+        layout = new Layout(view);
+        main.replaceChildren(layout.element);
+        scrollTo(0, 0);
+        arriving = true;
+    }
+    poller.readNew();
+    layout.update(poller.answers);
+    poller.readNew();
+    showState();
 }
 
-const opened = panels.map(open);
-
-function wanted() {
-    return new Set(["", ...opened.flatMap((panel) => panel.reads())]);
-}
-
-/** Reads every section that a panel needs and that is not being read already. */
-function look() {
+function onAnswer(path, changed) {
+    if (changed) {
+        layout.update(poller.answers, path);
+    }
     refreshAges();
-    wanted().forEach(readSection);
+    showState();
 }
 
-async function readSection(section) {
-    if (reading.has(section)) {
-        return;
+function showState() {
+    showHeader(layout.view, poller);
+    layout.showFailures(poller.failures);
+    if (arriving && poller.isComplete()) {
+        arriving = false;
+        layout.revealTarget();
     }
-    reading.add(section);
-    try {
-        const answer = await read(section);
-        heard(section);
-        tell(section, null);
-        const text = JSON.stringify(answer);
-        if (lastText.get(section) !== text) {
-            lastText.set(section, text);
-            answers[section || "summary"] = answer;
-            show(section);
-        }
-    } catch (failure) {
-        if (failure instanceof Refused) {
-            heard(section);
-            tell(section, failure.message);
-        } else {
-            silent(section);
-        }
-    } finally {
-        reading.delete(section);
-    }
-}
-
-/** Updates the panels that use the section, once all the sections that they need were read. */
-function show(section) {
-    if (section === "") {
-        showNode(answers.summary.node);
-    }
-    for (const panel of opened) {
-        const concerned = section === "" || panel.reads().includes(section);
-        if (concerned && answers.summary && panel.needs().every((name) => answers[name])) {
-            panel.update(answers);
-        }
-    }
-}
-
-function showNode(node) {
-    const name = node.id ?? "This node is stopped";
-    say(document.getElementById("node"), name);
-    document.title = `${name} – Barrel P2P console`;
-}
-
-function tell(section, reason) {
-    for (const panel of opened.filter((one) => one.reads().includes(section))) {
-        panel.problem.hidden = reason === null;
-        say(panel.problem, reason ?? "");
-    }
-}
-
-function heard(section) {
-    if (section === "" && !document.hidden) {
-        silentSince = null;
-        showStatus("Live", "live");
-    }
-}
-
-function silent(section) {
-    if (section === "" && !document.hidden) {
-        silentSince ??= new Date();
-        showStatus(`No answer since ${silentSince.toLocaleTimeString()}`, "silent");
-    }
-}
-
-function showStatus(text, kind) {
-    say(status, text);
-    status.className = `status ${kind}`;
 }
 
 /** A hidden page sends no requests. */
-function watch() {
-    clearInterval(timer);
+function onVisibility() {
     if (document.hidden) {
-        showStatus("Paused", "paused");
+        poller.stop();
     } else {
-        look();
-        timer = setInterval(look, PERIOD_MILLIS);
+        poller.start();
     }
+    showState();
 }
 
-document.addEventListener("visibilitychange", watch);
-watch();
+document.getElementById("zone").textContent = `Times are in ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`;
+document.getElementById("skip").addEventListener("click", (event) => {
+    // Following the link would replace the address of the view.
+    event.preventDefault();
+    main.focus();
+});
+afterOperation(() => poller.readAll());
+addEventListener("hashchange", onAddress);
+document.addEventListener("visibilitychange", onVisibility);
+onAddress();
+onVisibility();

@@ -1,12 +1,6 @@
-// Creates elements and formats values. Data from the network is only inserted as text, never as HTML.
+// Creates and updates elements. Data from the network is only inserted as text, never as HTML.
 
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
-const YEAR = 365 * DAY;
-
-/** An element of HTML. Children are nodes or text. */
+/** An element of HTML. Children are nodes or text. An attribute that is null is left out; `onclick` is a function. */
 export function element(name, attributes = {}, ...children) {
     return filled(document.createElement(name), attributes, children);
 }
@@ -16,10 +10,11 @@ export function svg(name, attributes = {}, ...children) {
     return filled(document.createElementNS("http://www.w3.org/2000/svg", name), attributes, children);
 }
 
-function filled(created, attributes, children) {
-    for (const [name, value] of Object.entries(attributes)) {
+function filled(created, {onclick = null, ...attributes}, children) {
+    for (const [name, value] of Object.entries(attributes).filter(([, given]) => given !== null)) {
         created.setAttribute(name, value);
     }
+    created.onclick = onclick;
     created.append(...children);
     return created;
 }
@@ -31,113 +26,47 @@ export function say(target, text) {
     }
 }
 
-/** A list of terms and their values. */
-export function facts(pairs) {
-    const list = element("dl", {class: "facts"});
-    for (const [term, fact] of pairs) {
-        list.append(element("div", {}, element("dt", {}, term), element("dd", {}, fact)));
-    }
-    return list;
-}
-
-/** A word with a coloured mark. */
-export function mark(word, kind) {
-    return element("span", {class: `mark ${kind}`}, word);
-}
-
-/** A fingerprint in groups, which are easier to compare. */
-export function fingerprint(hex) {
-    const groups = element("code", {class: "fingerprint"});
-    for (const group of hex.match(/.{1,8}/g) ?? []) {
-        groups.append(element("span", {}, group));
-    }
-    return groups;
-}
-
-/** Metadata, one pair after the other. */
-export function pairs(metadata) {
-    const entries = Object.entries(metadata);
-    if (entries.length === 0) {
-        return "–";
-    }
-    const list = element("ul", {class: "pairs"});
-    for (const [key, value] of entries) {
-        list.append(element("li", {}, element("span", {class: "soft"}, key), ` ${value}`));
-    }
-    return list;
-}
-
-export function plural(count, one, many) {
-    return `${count} ${count === 1 ? one : many}`;
-}
-
-/** How many there are, and how many of them are shown if not all. */
-export function outOf(shown, total) {
-    return shown.length < total ? `${shown.length} of ${total}` : `${total}`;
-}
-
-export function millis(value) {
-    if (value === undefined || value === null) {
-        return "–";
-    }
-    return `${value < 10 ? value.toFixed(2) : value.toFixed(1)} ms`;
-}
-
-export function bytes(count) {
-    let value = count;
-    for (const unit of ["B", "kB", "MB", "GB"]) {
-        if (value < 1000) {
-            return `${unit === "B" ? value : value.toFixed(1)} ${unit}`;
+/** As `replaceChildren`, but changes only what differs, so that the focus, a selection and expanded messages stay. */
+export function render(target, ...children) {
+    const present = [...target.childNodes];
+    children.forEach((child, i) => {
+        const fresh = typeof child === "string" ? document.createTextNode(child) : child;
+        if (present[i]) {
+            patch(present[i], fresh);
+        } else {
+            target.append(fresh);
         }
-        value /= 1000;
-    }
-    return `${value.toFixed(1)} TB`;
+    });
+    present.slice(children.length).forEach((extra) => extra.remove());
 }
 
-/** The time of day; the date is its title. */
-export function clock(instant) {
-    const date = new Date(instant);
-    return element("time", {datetime: instant, title: date.toLocaleString()}, date.toLocaleTimeString());
-}
-
-/** A day and a time. */
-export function moment(instant) {
-    const date = new Date(instant);
-    const text = date.toLocaleString(undefined, {month: "short", day: "numeric", hour: "2-digit", minute: "2-digit", second: "2-digit"});
-    return element("time", {datetime: instant, title: date.toLocaleString()}, text);
-}
-
-/** A day. */
-export function day(instant) {
-    const date = new Date(instant);
-    const text = date.toLocaleDateString(undefined, {year: "numeric", month: "short", day: "numeric"});
-    return element("time", {datetime: instant, title: date.toLocaleString()}, text);
-}
-
-/** The time since or until an instant; kept up to date by {@link refreshAges}. */
-export function age(instant) {
-    const time = element("time", {datetime: instant, class: "age", title: new Date(instant).toLocaleString()});
-    time.textContent = distance(instant);
-    return time;
-}
-
-/** Updates every age on the page. */
-export function refreshAges() {
-    for (const time of document.querySelectorAll("time.age")) {
-        say(time, distance(time.dateTime));
+function patch(present, fresh) {
+    if (present.nodeName !== fresh.nodeName) {
+        present.replaceWith(fresh);
+    } else if (present instanceof Text) {
+        say(present, fresh.data);
+    } else {
+        present.getAttributeNames().filter((name) => name !== "open" && !fresh.hasAttribute(name)).forEach((name) => present.removeAttribute(name));
+        [...fresh.attributes].filter(({name, value}) => present.getAttribute(name) !== value)
+            .forEach(({name, value}) => present.setAttribute(name, value));
+        present.onclick = fresh.onclick;
+        render(present, ...fresh.childNodes);
     }
 }
 
-function distance(instant) {
-    const apart = Math.abs(Date.now() - Date.parse(instant));
-    if (apart < MINUTE) {
-        return `${Math.floor(apart / SECOND)} s`;
-    }
-    if (apart < HOUR) {
-        return `${Math.floor(apart / MINUTE)} min`;
-    }
-    if (apart < DAY) {
-        return `${Math.floor(apart / HOUR)} h ${Math.floor((apart % HOUR) / MINUTE)} min`;
-    }
-    return apart < 2 * YEAR ? plural(Math.floor(apart / DAY), "day", "days") : `${Math.floor(apart / YEAR)} years`;
+/** Makes a region focusable while it scrolls, so that it can be scrolled with the keyboard. */
+export function focusableWhileItScrolls(region, name) {
+    const observer = new ResizeObserver(() => {
+        if (region.scrollWidth > region.clientWidth || region.scrollHeight > region.clientHeight) {
+            region.setAttribute("tabindex", "0");
+            region.setAttribute("role", "region");
+            region.setAttribute("aria-label", name);
+        } else {
+            region.removeAttribute("tabindex");
+            region.removeAttribute("role");
+            region.removeAttribute("aria-label");
+        }
+    });
+    // Its content may grow while the region does not.
+    [region, ...region.children].forEach((one) => observer.observe(one));
 }

@@ -1,6 +1,7 @@
 // Draws the overlay. Positions depend only on names and sizes: the same cluster looks the same on every screen of the same size.
 
-import {millis, svg} from "./dom.js";
+import {svg} from "./dom.js";
+import {millis} from "./format.js";
 import {hosts, shortened} from "./names.js";
 import {fit, unclutter} from "./room.js";
 

@@ -1,67 +1,101 @@
-// Buttons for operations of the node, each with a question before it acts.
+// Buttons for operations of the node. Each asks before it acts, and reports the result.
 
 import {element, say} from "./dom.js";
-import {operate} from "./node.js";
+import {operate, Refused} from "./node.js";
+import {BLANK, prose} from "./text.js";
 
-/** Whether this user may operate the node. Not inside a frame: another page could trick the user into pressing a button (clickjacking). */
-export function mayOperate(summary) {
-    return summary.access === "unrestricted" && window.top === window;
-}
+const SERVER_ERROR = 500;
 
-/** Whether an operation can be on that name: the endpoint takes none with a slash, and a URL leaves out dots that are alone. */
-export function isOneSegment(name) {
-    return !name.includes("/") && name !== "." && name !== "..";
+let listener = () => {};
+
+/** Sets what is called after each operation. */
+export function afterOperation(callback) {
+    listener = callback;
 }
 
 /**
- * Buttons, and a line that says what became of the last operation. `done` is called after each that succeeded.
+ * Buttons for operations, if this user may operate the node. Not inside a frame: another page could trick the user into pressing one.
  *
- * An operation is {path, parameters: an object, if it takes any, title, text: its consequence, told: (answer of the node) => what to say}.
+ * An operation is {title, text: its consequence, path, result: (answer of the node) => text}. It may have a `label` for its button and
+ * `confirm` for that of the dialog, a `body`, `fields` [{name, label, value, multiline}] that add to the body, and be `destructive`.
  */
-export function operations(done) {
-    const result = element("p", {class: "result", role: "status"});
-
-    async function carryOut(operation) {
-        if (!await confirmed(operation)) {
-            return;
-        }
-        say(result, "Working…");
-        try {
-            const answer = await operate(operation.path, operation.parameters);
-            say(result, `${operation.title}: done. ${operation.told(answer)}`);
-            done();
-        } catch (failure) {
-            say(result, `${operation.title}: not done. ${failure.message}`);
-        }
+export function actions(answers, ...operations) {
+    if (answers.summary.access !== "unrestricted" || window.top !== window || operations.length === 0) {
+        return BLANK;
     }
-
-    return {
-        result,
-        button(operation, label = operation.title) {
-            const button = element("button",
-                {type: "button", "data-operation": operation.path, "aria-label": `${operation.title}…`}, `${label}…`);
-            button.addEventListener("click", () => carryOut(operation));
-            return button;
-        },
-    };
+    const button = (operation) => element("button",
+        {type: "button", "aria-label": `${operation.title}…`, onclick: ({target}) => ask(operation, target)}, `${operation.label ?? operation.title}…`);
+    return element("span", {class: "buttons"}, ...operations.map(button));
 }
 
-/** Asks for confirmation. Resolves to true if the answer is yes. */
-function confirmed(operation) {
-    const cancel = element("button", {type: "button", autofocus: ""}, "Cancel");
-    const confirm = element("button", {type: "button", class: "decisive"}, operation.title);
-    const dialog = element("dialog", {"aria-labelledby": "question", "aria-describedby": "consequence"},
-        element("h2", {id: "question"}, `${operation.title}?`),
+/** As {@link actions}, but nothing at all for a user who may not operate the node. */
+export function toolbar(answers, ...operations) {
+    return [actions(answers, ...operations)].filter((buttons) => buttons !== BLANK);
+}
+
+/** The dialog stays open until the operation has succeeded, so that an error does not cost the user's input. */
+function ask(operation, button) {
+    const panel = button.closest(".panel");
+    const inputs = (operation.fields ?? []).map(input);
+    const error = element("p", {class: "error", role: "alert"});
+    const close = element("button", {type: "button", autofocus: inputs.length === 0 ? "" : null, onclick: () => dialog.close()}, "Close");
+    const confirm = element("button", {class: operation.destructive ? "decisive destructive" : "decisive"},
+        operation.confirm ?? operation.label ?? operation.title);
+    const form = element("form", {class: "stack"},
+        element("h2", {id: "question"}, prose(inputs.length === 0 ? `${operation.title}?` : operation.title)),
         element("p", {id: "consequence"}, operation.text),
-        element("div", {class: "buttons"}, cancel, confirm));
-    document.body.append(dialog);
-    return new Promise((resolve) => {
-        cancel.addEventListener("click", () => dialog.close("no"));
-        confirm.addEventListener("click", () => dialog.close("yes"));
-        dialog.addEventListener("close", () => {
-            dialog.remove();
-            resolve(dialog.returnValue === "yes");
-        });
-        dialog.showModal();
+        ...inputs.map(({label}) => label), error, element("div", {class: "buttons"}, close, confirm));
+    const dialog = element("dialog", {"aria-labelledby": "question", "aria-describedby": "consequence"}, form);
+
+    form.addEventListener("submit", async (event) => {
+        event.preventDefault();
+        if (confirm.ariaDisabled === "true") {
+            return;
+        }
+        confirm.ariaDisabled = "true";
+        say(error, "");
+        const {text, done} = await carryOut(operation, Object.fromEntries(inputs.map(({control}) => [control.name, control.value])));
+        confirm.ariaDisabled = "false";
+        if (dialog.open && !done) {
+            say(error, text);
+        } else {
+            dialog.close();
+            report(text, done);
+        }
+        listener();
     });
+    dialog.addEventListener("close", () => {
+        dialog.remove();
+        if (!button.isConnected) {
+            panel.focus({preventScroll: true});
+        }
+    });
+    document.getElementById("result").replaceChildren();
+    document.body.append(dialog);
+    dialog.showModal();
+}
+
+function input({name, label, value = "", multiline}) {
+    const control = element(multiline ? "textarea" : "input", {name, required: "", spellcheck: "false", autocomplete: "off"});
+    control.value = value;
+    return {control, label: element("label", {}, label, control)};
+}
+
+async function carryOut({title, path, body, result}, entered) {
+    try {
+        const answer = await operate(path, {...body, ...entered});
+        return {done: true, text: `${title}: done. ${result(answer)}`};
+    } catch (failure) {
+        if (failure instanceof Refused && failure.status < SERVER_ERROR) {
+            return {done: false, text: `${title}: not done. ${failure.message}`};
+        }
+        const reason = failure instanceof Refused ? failure.message : "The node did not answer.";
+        return {done: false, text: `${title}: not confirmed. ${reason} Check whether it took effect before you repeat it.`};
+    }
+}
+
+function report(text, done) {
+    const result = document.getElementById("result");
+    result.replaceChildren(element("div", {class: done ? "toast good" : "toast bad"},
+        prose(text), element("button", {type: "button", "aria-label": "Dismiss", onclick: () => result.replaceChildren()}, "×")));
 }

@@ -1,12 +1,13 @@
 // Handshakes that succeeded and failed, and the settings of authentication.
 
-import {element, facts, millis} from "./dom.js";
+import {element, render} from "./dom.js";
+import {millis} from "./format.js";
 import {Table} from "./table.js";
+import {facts, names} from "./text.js";
 
 export const authentication = {
     id: "authentication",
     title: "Authentication",
-    size: "half",
     reads: () => ["auth"],
     build(frame) {
         const attempts = new Table({
@@ -37,12 +38,12 @@ export const authentication = {
                 const all = reasons.reduce((sum, [, count]) => sum + count, 0);
                 frame.count(all === 0 ? "no failures" : `${all} failed`);
                 const {p50, p95, max} = auth.handshakeMillis;
-                settings.replaceChildren(facts([
+                render(settings, facts([
                     ["Peers prove", auth.enabled ? "an Ed25519 identity" : "the cookie only"],
                     ["Without a pin", auth.trustMode === "strict" ? "refused (strict)" : "pinned on first use (tofu)"],
                     ["New keys signed by the old", auth.keySuccession === "accept" ? "accepted" : "rejected"],
                     ["Pinned keys", `${auth.trustedPeers}`],
-                    ["Handshake", `${millis(p50)} median, ${millis(p95)} 95%, ${millis(max)} longest`],
+                    ["Handshake", names([`${millis(p50)} median`, `${millis(p95)} 95%`, `${millis(max)} longest`])],
                 ]));
                 attempts.update([
                     {who: "peers", ...auth.attempts.incoming},
@@ -55,7 +56,5 @@ export const authentication = {
 };
 
 function bar(share) {
-    const filling = element("span");
-    filling.style.inlineSize = `${Math.round(share * 100)}%`;
-    return element("span", {class: "bar", "aria-hidden": "true"}, filling);
+    return element("progress", {class: "bar", value: share, "aria-hidden": "true"});
 }

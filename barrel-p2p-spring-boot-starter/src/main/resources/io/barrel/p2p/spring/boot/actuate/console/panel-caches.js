@@ -1,47 +1,68 @@
-// The caches of this node, with a button that empties one on all nodes.
+// The caches of this node, with a button that empties one on all nodes, and the cache managers whose evictions stay on this node.
 
-import {element, outOf} from "./dom.js";
-import {isOneSegment, mayOperate, operations} from "./operation.js";
-import {Table} from "./table.js";
+import {advice} from "./advice.js";
+import {element} from "./dom.js";
+import {number, outOf} from "./format.js";
+import {pathOf} from "./node.js";
+import {actions} from "./operation.js";
+import {detailsOf, Table} from "./table.js";
+import {BLANK, facts, message} from "./text.js";
 
 export const caches = {
     id: "caches",
     title: "Caches",
-    size: "half",
     reads: () => ["caches"],
     build(frame) {
-        const {result, button} = operations(frame.look);
         const table = new Table({
-            caption: "Values of each cache on this node",
+            caption: "Caches of this node",
             empty: "This node has no cache whose evictions reach all nodes. With Caffeine, a method with @Cacheable has one.",
             key: (cache) => cache.cache,
             columns: [
-                {title: "Cache", of: (cache) => (cache.empties ? own(cache, button) : cache.cache)},
-                {title: "Values", of: (cache) => `${cache.entries ?? "–"}`, kind: "number"},
-                {title: "Found", of: found, kind: "number"},
+                {title: "Cache", of: (cache) => cache.cache},
+                {title: "Values", of: (cache) => number(cache.entries), kind: "number"},
+                {title: "Hit ratio", of: hitRatio, kind: "number"},
+                {title: "Actions", of: (cache, answers) => actions(answers, empty(cache)), kind: "actions"},
             ],
+            pager: {list: "caches", label: "Search caches"},
         });
+        const managers = new Table({
+            caption: "Cache managers whose evictions stay on this node",
+            empty: "None.",
+            key: (manager) => manager.cacheManager,
+            columns: [
+                {title: "Cache manager", of: (manager) => manager.cacheManager},
+                {title: "Reason", of: (manager) => manager.reason, kind: "cut"},
+            ],
+            opens: "manager",
+            details: detailsOf(({cacheManager, type, reason}, answers) =>
+                [advice(answers, "caches", cacheManager), facts([["Type", type], ["Reason", message(reason)]])]),
+        });
+        managers.element.hidden = true;
         return {
-            content: element("div", {class: "stack"}, table.element, result),
-            update({summary, caches: {caches: all, total}}) {
+            content: element("div", {class: "stack"}, table.element, managers.element),
+            update(answers) {
+                const {caches: all, total, local} = answers.caches;
                 frame.count(outOf(all, total));
-                const may = mayOperate(summary);
-                table.update(all.map((cache) => ({...cache, empties: may && isOneSegment(cache.cache)})));
+                table.update(all, answers);
+                managers.element.hidden = local.length === 0;
+                managers.update(local, answers);
             },
         };
     },
 };
 
-/** How many of the look-ups found a value, if Caffeine records that. */
-function found({hits, misses}) {
-    return hits + misses > 0 ? `${Math.round(100 * hits / (hits + misses))} %` : "–";
+/** Known only if Caffeine records it. */
+function hitRatio({hits, misses}) {
+    return hits + misses > 0 ? `${Math.round(100 * hits / (hits + misses))} %` : BLANK;
 }
 
-function own({cache}, button) {
-    return element("span", {class: "words"}, cache, button({
-        path: `caches/${encodeURIComponent(cache)}`,
+function empty({cache}) {
+    return {
+        label: "Empty",
         title: `Empty ${cache} on all nodes`,
         text: "All values of this cache are removed on all nodes, and loaded again when they are needed.",
-        told: () => "The other nodes are told.",
-    }, "Empty"));
+        path: pathOf("caches", {name: cache}),
+        destructive: true,
+        result: () => "The eviction is on its way to the other nodes.",
+    };
 }

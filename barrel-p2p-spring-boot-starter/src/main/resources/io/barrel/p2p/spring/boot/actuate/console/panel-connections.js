@@ -1,18 +1,19 @@
 // The open links, and how good the paths to their other ends are.
 
-import {age, bytes, element, mark, millis, outOf} from "./dom.js";
-import {Table} from "./table.js";
+import {age, bytes, millis, moment, number, outOf} from "./format.js";
+import {detailsOf, Table} from "./table.js";
+import {BLANK, facts, mark} from "./text.js";
 
 export const connections = {
     id: "connections",
     title: "Connections",
-    size: "wide",
     reads: () => ["connections", "paths"],
     build(frame) {
         const table = new Table({
             caption: "Links, newest first",
             empty: "No open links.",
             key: (link) => `${link.node} ${link.since}`,
+            text: (link) => `${link.node} ${address(link)}`,
             columns: [
                 {title: "Peer", of: (link) => link.node},
                 {title: "Use", of: (link) => mark(link.active ? "overlay" : "on demand", link.active ? "good" : "idle")},
@@ -20,12 +21,21 @@ export const connections = {
                 {title: "Dialled by", of: (link) => (link.dialled ? "this node" : "peer")},
                 {title: "Proof", of: (link) => link.assurance.replace("_", " ")},
                 {title: "RTT", of: (link) => millis(link.rttMillis), kind: "number"},
-                {title: "Window", of: (link) => (link.path ? bytes(link.path.window) : "–"), kind: "number"},
-                {title: "Lost", of: (link) => (link.path ? losses(link.path) : "–"), kind: "number"},
+                {title: "Window", of: (link) => (link.path ? bytes(link.path.window) : BLANK), kind: "number"},
+                {title: "Lost", of: (link) => (link.path ? losses(link.path) : BLANK), kind: "number"},
                 {title: "Age", of: (link) => age(link.since), kind: "number"},
-                {title: "Sent", of: (link) => traffic(link.bytesSent, link.framesSent), kind: "number"},
-                {title: "Received", of: (link) => traffic(link.bytesReceived, link.framesReceived), kind: "number"},
+                {title: "Sent", of: (link) => bytes(link.bytesSent), kind: "number"},
+                {title: "Received", of: (link) => bytes(link.bytesReceived), kind: "number"},
             ],
+            pager: {list: "connections", label: "Search links"},
+            opens: "link",
+            details: detailsOf((link) => [facts([
+                ["Peer", link.node],
+                ["Address", address(link)],
+                ["Since", moment(link.since)],
+                ["Control frames", `${number(link.framesSent)} sent, ${number(link.framesReceived)} received`],
+                ["Packets", link.path && `${number(link.path.packetsSent)} sent, ${number(link.path.packetsLost)} lost`],
+            ])]),
         });
         return {
             content: table.element,
@@ -45,9 +55,5 @@ function address(link) {
 
 function losses({packetsLost: lost, packetsSent: sent}) {
     const share = sent === 0 ? 0 : (100 * lost) / sent;
-    return element("span", {title: `${lost} of ${sent} packets`}, `${share.toFixed(1)} %`);
-}
-
-function traffic(count, frames) {
-    return element("span", {title: `${frames} control frames`}, bytes(count));
+    return `${share.toFixed(1)} %`;
 }

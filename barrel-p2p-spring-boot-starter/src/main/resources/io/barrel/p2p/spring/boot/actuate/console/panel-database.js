@@ -1,21 +1,24 @@
 // What the cluster keeps in the application's database, and how far that lags.
 
-import {age, element, facts, mark, plural} from "./dom.js";
+import {advice} from "./advice.js";
+import {element, render} from "./dom.js";
+import {age, plural} from "./format.js";
+import {facts, mark, message, prose} from "./text.js";
 
 export const database = {
     id: "database",
     title: "Database",
-    size: "wide",
     optional: true,
     reads: () => [],
     build(frame) {
-        const content = element("div");
+        const content = element("div", {class: "stack"});
         return {
             content,
-            update({summary}) {
+            update(answers) {
+                const {summary} = answers;
                 frame.show(Boolean(summary.database));
                 if (summary.database) {
-                    content.replaceChildren(facts(describe(summary.database)));
+                    render(content, advice(answers, "database"), facts(describe(summary.database)));
                 }
             },
         };
@@ -45,7 +48,7 @@ function describe({cluster, store, discovery, outbox, exactlyOnce, lease}) {
 }
 
 function state(problem, text) {
-    return element("span", {}, problem ? mark("failing", "bad") : mark("ok", "good"), ` ${text}`, problem ? `. ${problem}` : "");
+    return element("div", {}, problem ? mark("failing", "bad") : mark("ok", "good"), ` ${text}`, ...(problem ? [". ", message(problem)] : []));
 }
 
 function lag({pending, lagMillis}) {
@@ -57,5 +60,5 @@ function rows(table) {
         return "not read yet";
     }
     const counts = `${plural(table.entries, "entry", "entries")}, ${plural(table.tombstones, "tombstone", "tombstones")}`;
-    return element("span", {}, `${counts} as of `, age(table.reconciledAt), ` ago, when ${table.reconciledBy} reconciled the table`);
+    return element("span", {}, `${counts} as of `, age(table.reconciledAt), prose(` ago, when ${table.reconciledBy} reconciled the table`));
 }

@@ -1,7 +1,8 @@
 // The events of the node, newest first.
 
-import {clock, element} from "./dom.js";
-import {focusableWhileItScrolls} from "./table.js";
+import {element, focusableWhileItScrolls} from "./dom.js";
+import {clock} from "./format.js";
+import {message} from "./text.js";
 
 const MOST = 200;
 const GOOD = new Set(["peer_up", "member_up", "node_joined", "service_registered"]);
@@ -10,7 +11,6 @@ const BAD = new Set(["member_suspected", "member_down", "authentication_failed",
 export const events = {
     id: "events",
     title: "Events",
-    size: "narrow filling",
     reads: () => ["events"],
     build(frame) {
         const list = element("ol", {class: "events"});
@@ -47,7 +47,7 @@ function item(event) {
     return element("li", {class: kind(event), "data-sequence": event.sequence},
         clock(event.at),
         element("span", {class: "type"}, event.type.replaceAll("_", " ")),
-        element("span", {class: "text"}, event.reason ? `${event.text}: ${event.reason}` : event.text));
+        element("div", {class: "text"}, message(event.reason ? `${event.text}: ${event.reason}` : event.text)));
 }
 
 function kind(event) {

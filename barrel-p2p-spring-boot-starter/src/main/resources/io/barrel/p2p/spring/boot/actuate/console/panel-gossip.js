@@ -1,12 +1,13 @@
 // How this node sends broadcasts to its neighbours.
 
-import {bytes, element, facts, mark} from "./dom.js";
+import {element, render} from "./dom.js";
+import {bytes} from "./format.js";
 import {Table} from "./table.js";
+import {facts, mark} from "./text.js";
 
 export const gossip = {
     id: "gossip",
     title: "Gossip tree",
-    size: "half",
     reads: () => ["gossip"],
     build(frame) {
         const edges = new Table({
@@ -29,7 +30,7 @@ export const gossip = {
                     ...eager.map((node) => ({node, kind: "eager"})),
                     ...lazy.map((node) => ({node, kind: "lazy"})),
                 ]);
-                numbers.replaceChildren(facts([
+                render(numbers, facts([
                     ["Kept for repairs", `${cachedMessages} broadcasts, ${bytes(cachedBytes)}`],
                     ["Announced, not arrived", `${missing}`],
                 ]));

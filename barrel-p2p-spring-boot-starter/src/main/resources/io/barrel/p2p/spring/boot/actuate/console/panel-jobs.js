@@ -1,123 +1,125 @@
 // When jobs run, what became of the last runs, and buttons for operators.
 
-import {Choice, entry} from "./choice.js";
-import {element, mark, moment, outOf, plural} from "./dom.js";
-import {isOneSegment, mayOperate, operations} from "./operation.js";
-import {lastRuns, running, schedule, words} from "./runs.js";
+import {advice} from "./advice.js";
+import {element, render} from "./dom.js";
+import {moment, number, outOf, plural} from "./format.js";
+import {pathOf} from "./node.js";
+import {actions} from "./operation.js";
+import {searched} from "./pager.js";
+import {attempts, lastRuns, running, schedule, shortError} from "./runs.js";
 import {Table} from "./table.js";
+import {BLANK, facts, mark, message, names, prose} from "./text.js";
 
 export const jobs = {
     id: "jobs",
     title: "Jobs",
-    size: "wide",
-    reads: () => ["schedules"],
-    details: () => (chosen === null ? [] : [entry("schedules", chosen)]),
+    reads: () => [searched("schedules")],
     build(frame) {
-        let latest = null;
-        const runs = lastRuns(false);
-        const show = () => {
-            runs.element.hidden = chosen === null;
-            runs.update((chosen !== null && latest?.[entry("schedules", chosen)]?.lastRuns) || []);
-        };
-        const choice = new Choice("Last runs of", (job) => {
-            chosen = job;
-            show();
-            frame.look();
-        });
-        show();
-        const {result, button} = operations(frame.look);
         const table = new Table({
-            caption: "Runs of each job, in the time zone of this browser",
+            caption: "Jobs by name",
             empty: "No node has a job. A method with @P2pScheduled is one.",
             key: (job) => job.job,
             columns: [
                 {title: "Job", of: (job) => job.job},
+                {title: "State", of: state},
                 {title: "Schedule", of: (job) => schedule(job.recurrence)},
-                {title: "Next run", of: next},
-                {title: "Last run", of: last},
-                {title: "Where", of: where},
-                {title: "Attempts", of: (job) => `${job.attempts || (job.lastRun?.attempt ?? 0)}`, kind: "number"},
-                {title: "Last failure", of: failure},
-                {title: "Change", of: (job) => changes(job, button)},
+                {title: "Next run", of: (job) => moment(job.off || job.pausedSince || job.nodes.length === 0 ? null : job.next)},
+                {title: "Last run", of: (job) => moment(job.lastRun?.startedAt)},
+                {title: "Node", of: (job) => job.runningAt ?? job.lastRun?.node ?? BLANK},
+                {title: "Last failure", of: (job) => shortError(job.lastFailure), kind: "cut"},
+                {title: "Actions", of: (job, answers) => actions(answers, ...operations(job)), kind: "actions"},
             ],
+            pager: {list: "schedules", label: "Search jobs"},
+            opens: "job",
+            details,
         });
         return {
-            content: element("div", {class: "stack"}, table.element, result, choice.element, runs.element),
+            content: table.element,
+            details: () => table.reads(),
             update(answers) {
-                latest = answers;
-                const {schedules, total} = answers.schedules;
+                const {schedules, total} = answers[searched("schedules")];
                 frame.count(outOf(schedules, total));
-                const may = mayOperate(answers.summary);
-                table.update(schedules.map((job) => ({...job, may})));
-                choice.update(schedules.map((job) => job.job));
-                show();
+                table.update(schedules, answers);
             },
         };
     },
 };
 
-/** The job whose last runs are shown. */
-let chosen = null;
-
-function next(job) {
+function state(job) {
+    if (job.runningAt || job.overrunning) {
+        return running(job);
+    }
     if (job.off) {
         return mark("turned off", "idle");
     }
-    if (job.pauseIgnoredBy) {
-        return mark(`paused, but ${job.pauseIgnoredBy.join(", ")} may run it`, "bad");
-    }
     if (job.pausedSince) {
-        return words(mark("paused", "warn"), "since", moment(job.pausedSince));
+        return job.pauseIgnoredBy ? mark("pause may be ignored", "bad") : mark("paused", "idle");
     }
     if (job.nodes.length === 0) {
-        return mark("no node can run it", "bad");
+        return mark("no node", "warn");
     }
-    return job.next ? moment(job.next) : "–";
+    return job.lastRun?.error ? mark("failing", "bad") : mark("scheduled", "good");
 }
 
-function last({lastRun}) {
-    if (!lastRun) {
-        return "–";
-    }
-    return lastRun.error ? words(moment(lastRun.startedAt), mark("failed", "bad")) : moment(lastRun.startedAt);
+function details(name) {
+    const path = pathOf("schedules", {name});
+    const about = element("div", {class: "stack"});
+    const runs = lastRuns("job");
+    return {
+        element: element("div", {class: "stack"}, about, runs.element),
+        reads: () => [path],
+        update(job, answers) {
+            render(about, advice(answers, "schedules", name), facts([
+                ["Job", name],
+                ["Nodes that can run it", names(job.nodes)],
+                ["Running on", job.runningAt ?? (job.overrunning && "this node, where a run ignores its interrupt")],
+                ["Paused since", job.pausedSince && moment(job.pausedSince)],
+                ["Pause ignored by", job.pauseIgnoredBy && names(job.pauseIgnoredBy)],
+                ["Attempts", attempts(job)],
+                ["Missed ticks", job.missed > 0 && number(job.missed)],
+                ["Last failure", job.lastFailure && failure(job.lastFailure)],
+                ["Error", job.lastFailure && message(job.lastFailure.error)],
+            ]));
+            if (answers[path]) {
+                runs.update(answers[path].lastRuns, answers);
+            }
+        },
+    };
 }
 
-function where(job) {
-    if (job.runningAt) {
-        return running(job);
-    }
-    return job.overrunning ? mark("a run on this node ignores its interrupt", "bad") : job.lastRun?.node ?? "–";
-}
-
-function failure({lastFailure}) {
-    if (!lastFailure) {
-        return "–";
-    }
-    const {startedAt, node, attempt, givenUp, error} = lastFailure;
+function failure({startedAt, node, attempt, givenUp}) {
     const end = givenUp ? `given up after ${plural(attempt, "attempt", "attempts")}` : `attempt ${attempt}`;
-    return element("span", {}, moment(startedAt), ` at ${node}, ${end}: ${error}`);
+    return element("span", {}, moment(startedAt), prose(` on ${node}, ${end}`));
 }
 
-/** What an operator can do with a job. */
-function changes({may, job, nodes, runningAt, pausedSince}, button) {
-    if (!may || !isOneSegment(job) || (nodes.length === 0 && !runningAt && !pausedSince)) {
-        return "–";
+function operations({job, nodes, runningAt, pausedSince}) {
+    if (nodes.length === 0 && !runningAt && !pausedSince) {
+        return [];
     }
-    const change = (what, label, title, text, told) =>
-        button({path: `schedules/${encodeURIComponent(job)}`, parameters: {change: what}, title, text, told: () => told}, label);
-    return words(
+    const change = (what, result, operation) => ({path: pathOf("schedules", {name: job}), body: {change: what}, result: () => result, ...operation});
+    return [
         runningAt
-            ? change("interrupt", "Interrupt", `Interrupt ${job}`,
-                "The thread of the run is interrupted, and the attempt counts as failed. The next attempt follows unless the job is paused.",
-                "Its node interrupts the run.")
-            : change("now", "Run now", `Run ${job} now`,
-                "One of the nodes that have the job runs it at once. Its next tick stays as it is.",
-                "It runs as soon as a node has a thread for it."),
+            ? change("interrupt", "Its node interrupts the run.", {
+                label: "Interrupt",
+                title: `Interrupt ${job}`,
+                text: "The thread of the run is interrupted, and the attempt counts as failed. The next attempt follows unless the job is paused.",
+                destructive: true,
+            })
+            : change("now", "It runs as soon as a node has a thread for it.", {
+                label: "Run now",
+                title: `Run ${job} now`,
+                text: "One of the nodes that have the job runs it at once. Its next tick stays as it is.",
+            }),
         pausedSince
-            ? change("resume", "Resume", `Resume ${job}`,
-                "The job goes on with its next tick. The ticks during the pause do not run.",
-                "It goes on.")
-            : change("pause", "Pause", `Pause ${job}`,
-                "No node begins a run until the job is resumed, not even after a restart. A run that is under way continues.",
-                "No run begins."));
+            ? change("resume", "It runs at its next tick.", {
+                label: "Resume",
+                title: `Resume ${job}`,
+                text: "The job goes on with its next tick. The ticks during the pause do not run.",
+            })
+            : change("pause", "No run begins.", {
+                label: "Pause",
+                title: `Pause ${job}`,
+                text: "No node begins a run until the job is resumed, not even after a restart. A run that is under way continues.",
+            }),
+    ];
 }

@@ -1,26 +1,55 @@
-// This node's keys and their age, with buttons to rotate them if the endpoint allows it.
+// This node's keys and their age, with buttons for rotation and rollback.
 
-import {age, day, element, facts, fingerprint} from "./dom.js";
-import {mayOperate} from "./operation.js";
-import {rotations} from "./rotation.js";
+import {element, render} from "./dom.js";
+import {age, day} from "./format.js";
+import {toolbar} from "./operation.js";
+import {facts, fingerprint} from "./text.js";
+
+const ROTATIONS = [
+    {
+        path: "rotate/identity",
+        title: "Rotate identity",
+        text: "This node gets a new Ed25519 identity, signed by the present one, and uses it from the next handshake on. Peers that accept"
+            + " key succession pin it by themselves; others refuse this node until an operator pins the new key.",
+    },
+    {
+        path: "rotate/certificate",
+        title: "Rotate certificate",
+        text: "This node gets a new TLS certificate, which is used at once. Open links are replaced one after the other;"
+            + " nothing is lost.",
+    },
+    {
+        path: "rotate/rollback-identity",
+        title: "Roll back identity",
+        text: "This node goes back to the identity that was replaced last. Peers that have pinned the present one may refuse it until an"
+            + " operator pins the old key again.",
+    },
+    {
+        path: "rotate/rollback-certificate",
+        title: "Roll back certificate",
+        text: "This node goes back to the TLS certificate that was replaced last.",
+    },
+].map((rotation) => ({
+    ...rotation,
+    destructive: true,
+    result: (answer) => `The fingerprint is ${answer.fingerprint}, the old pair is in ${answer.backupDir}.`,
+}));
 
 export const keys = {
     id: "keys",
     title: "Keys",
-    size: "half",
     reads: () => ["auth"],
-    build(frame) {
-        const shown = element("div", {class: "stack"});
-        const operations = rotations(frame.look);
+    build() {
+        const content = element("div", {class: "stack"});
         return {
-            content: element("div", {class: "stack"}, shown, operations.element),
-            update({summary, auth}) {
-                const {identity, certificate} = auth;
-                shown.replaceChildren(
+            content,
+            update(answers) {
+                const {identity, certificate} = answers.auth;
+                render(content,
                     element("h3", {}, "Identity"),
                     facts([
                         ["Fingerprint", fingerprint(identity.fingerprint)],
-                        ["Public key", element("code", {class: "wrap"}, identity.publicKey)],
+                        ["Public key", element("code", {}, identity.publicKey)],
                         ["Age", age(identity.createdAt)],
                     ]),
                     element("h3", {}, "Certificate"),
@@ -29,8 +58,8 @@ export const keys = {
                         // This is earlier than the time of its creation, because clocks differ.
                         ["Valid from", day(certificate.notBefore)],
                         ["Valid until", element("span", {}, day(certificate.notAfter), ", ", left(certificate))],
-                    ]));
-                operations.allow(mayOperate(summary));
+                    ]),
+                    ...toolbar(answers, ...ROTATIONS));
             },
         };
     },

@@ -1,44 +1,53 @@
 // Who leads, with a button where this node does.
 
-import {element, mark, outOf} from "./dom.js";
-import {isOneSegment, mayOperate, operations} from "./operation.js";
-import {Table} from "./table.js";
+import {advice} from "./advice.js";
+import {outOf} from "./format.js";
+import {pathOf} from "./node.js";
+import {actions} from "./operation.js";
+import {searched} from "./pager.js";
+import {detailsOf, Table} from "./table.js";
+import {facts, mark, names, someNames} from "./text.js";
 
 export const leaders = {
     id: "leaders",
     title: "Leaders",
-    size: "half",
-    reads: () => ["leaders"],
+    reads: () => [searched("leaders")],
     build(frame) {
-        const {result, button} = operations(frame.look);
         const table = new Table({
-            caption: "Leader of each election",
+            caption: "Elections by name",
             empty: "No node takes part in an election. A method with @LeaderOnly makes its node a candidate.",
             key: (led) => led.election,
             columns: [
                 {title: "Election", of: (led) => led.election},
-                {title: "Leader", of: (led) => (led.resigns ? own(led, button) : led.leader ?? mark("nobody", "warn"))},
-                {title: "Candidates", of: (led) => led.candidates.join(", ") || "–"},
+                {title: "Leader", of: (led) => led.leader ?? mark("nobody", "bad")},
+                {title: "Candidates", of: (led) => someNames(led.candidates)},
+                {title: "Actions", of: (led, answers) => actions(answers, ...operations(led, answers.summary.node)), kind: "actions"},
             ],
+            pager: {list: "leaders", label: "Search elections"},
+            opens: "election",
+            details: detailsOf(({election, leader, term, candidates}, answers) => [
+                advice(answers, "leaders", election),
+                facts([["Election", election], ["Leader", leader], ["Term", term], ["Candidates", names(candidates)]]),
+            ]),
         });
         return {
-            content: element("div", {class: "stack"}, table.element, result),
-            update({summary, leaders: {leaders: elections, total}}) {
-                frame.count(outOf(elections, total));
-                const may = mayOperate(summary);
-                table.update(elections.map((led) =>
-                    ({...led, resigns: may && led.leader === summary.node.id && isOneSegment(led.election)})));
+            content: table.element,
+            update(answers) {
+                const {leaders: elections, total} = answers[searched("leaders")];
+                frame.count(`${outOf(elections, total)} ${total === 1 ? "election" : "elections"}`);
+                table.update(elections, answers);
             },
         };
     },
 };
 
-function own(led, button) {
-    return element("span", {class: "words"}, led.leader, button({
-        path: `leaders/${encodeURIComponent(led.election)}`,
-        title: `Resign from ${led.election}`,
-        text: "This node stops leading and is no candidate for a minute. Another candidate takes over; if there is none, nobody leads"
-            + " until then.",
-        told: () => "This node does not lead any more.",
-    }, "Resign"));
+function operations({election, leader}, self) {
+    return !leader || leader !== self.id ? [] : [{
+        label: "Resign",
+        title: `Resign from ${election}`,
+        text: "This node stops leading and is no candidate for a minute. Another candidate takes over; if there is none, nobody leads until then.",
+        path: pathOf("leaders", {name: election}),
+        destructive: true,
+        result: () => "This node does not lead any more.",
+    }];
 }

@@ -1,30 +1,110 @@
-// The maps of the application, without their entries.
+// The maps of the application; of the open map, its keys with buttons for operators.
 
-import {outOf} from "./dom.js";
-import {Table} from "./table.js";
+import {element, render} from "./dom.js";
+import {number, outOf} from "./format.js";
+import {pathOf} from "./node.js";
+import {actions, toolbar} from "./operation.js";
+import {searched} from "./pager.js";
+import {detailsOf, Table} from "./table.js";
+import {BLANK, facts, prose} from "./text.js";
+
+/** What the endpoint shows in place of bytes that are not UTF-8. Sent back, it would be another key or value. */
+const NOT_TEXT = "\ufffd";
 
 export const maps = {
     id: "maps",
     title: "Maps",
-    size: "half",
-    reads: () => ["maps"],
+    reads: () => [searched("maps")],
     build(frame) {
         const table = new Table({
-            caption: "Entries of each map",
+            caption: "Maps by name",
             empty: "No map has an entry.",
             key: (map) => map.map,
             columns: [
                 {title: "Map", of: (map) => map.map},
-                {title: "Entries", of: (map) => `${map.entries}`, kind: "number"},
-                {title: "Hidden", of: (map) => (map.hidden ? `${map.hidden}` : "–"), kind: "number"},
+                {title: "Entries", of: (map) => number(map.entries), kind: "number"},
+                {title: "Of a later version", of: (map) => (map.hidden ? number(map.hidden) : BLANK), kind: "number"},
             ],
+            pager: {list: "maps", label: "Search maps"},
+            opens: "map",
+            details,
         });
         return {
             content: table.element,
+            details: () => table.reads(),
             update(answers) {
-                frame.count(outOf(answers.maps.maps, answers.maps.total));
-                table.update(answers.maps.maps);
+                const {maps: all, total} = answers[searched("maps")];
+                frame.count(outOf(all, total));
+                table.update(all, answers);
             },
         };
     },
 };
+
+function details(map) {
+    const entries = new Table({
+        caption: "Entries by key",
+        empty: "None.",
+        key: (entry) => entry.key,
+        columns: [
+            {title: "Key", of: (entry) => entry.key},
+            {title: "Value", of: (entry) => entry.value, kind: "cut code"},
+            {title: "Actions", of: (entry, answers) => actions(answers, ...operations(map, entry)), kind: "actions"},
+        ],
+        pager: {list: "map", label: "Search keys"},
+        opens: "map.key",
+        details: detailsOf(({key, value}) => [facts([["Key", key], ["Value", element("code", {class: "value"}, value)]])]),
+    });
+    const path = () => pathOf("maps", {name: map, ...entries.query()});
+    const below = element("div", {class: "toolbar"});
+    return {
+        element: element("div", {class: "stack"}, entries.element, below),
+        reads: () => [path()],
+        update(_, answers) {
+            const page = answers[path()];
+            if (page) {
+                entries.updatePage(page.entries.map((entry) => ({...entry, shown: page.valuesShown})), page.matching, answers);
+                render(below, ...toolbar(answers, put(map)),
+                    element("p", {class: "says"}, page.valuesShown ? "" : prose("Values are hidden unless barrel.p2p.map.show-values is true.")));
+            }
+        },
+    };
+}
+
+function put(map) {
+    return {
+        label: "Put a key",
+        confirm: "Save",
+        title: `Put a key into ${map}`,
+        text: "All nodes get the value. If the key exists, its value is replaced. Write an object as JSON.",
+        path: pathOf("maps", {name: map}),
+        fields: [{name: "key", label: "Key"}, {name: "value", label: "Value", multiline: true}],
+        result: ({key}) => `${key} has the new value.`,
+    };
+}
+
+function operations(map, {key, value, shown}) {
+    if (key.includes(NOT_TEXT)) {
+        return [];
+    }
+    const path = pathOf("maps", {name: map});
+    const editable = shown && !value.includes(NOT_TEXT);
+    return [{
+        label: "Edit",
+        confirm: "Save",
+        title: `Edit ${key}`,
+        text: `The new value replaces the present one${editable ? "" : ", which is not shown,"} on all nodes. Write an object as JSON.`,
+        path,
+        body: {key},
+        fields: [{name: "value", label: "Value", value: editable ? value : "", multiline: true}],
+        result: () => "It has the new value.",
+    }, {
+        label: "Remove",
+        title: `Remove ${key}`,
+        text: `The key and its value are removed from ${map} on all nodes.`,
+        path,
+        body: {key, remove: true},
+        destructive: true,
+        result: () => "The map no longer has it.",
+    }];
+}

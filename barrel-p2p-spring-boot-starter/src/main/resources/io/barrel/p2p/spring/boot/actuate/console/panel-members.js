@@ -1,7 +1,11 @@
 // The members of the cluster, and the last suspicions.
 
-import {age, clock, element, mark, outOf, pairs} from "./dom.js";
-import {Table} from "./table.js";
+import {advice} from "./advice.js";
+import {consoles} from "./cluster.js";
+import {element} from "./dom.js";
+import {age, clock, moment, outOf} from "./format.js";
+import {detailsOf, Table} from "./table.js";
+import {BLANK, facts, mark, pairs} from "./text.js";
 
 const STATUS = {alive: "good", suspect: "warn", dead: "bad", left: "idle"};
 const OUTCOME = {open: "warn", refuted: "good", confirmed: "bad", overtaken: "idle"};
@@ -9,45 +13,63 @@ const OUTCOME = {open: "warn", refuted: "good", confirmed: "bad", overtaken: "id
 export const members = {
     id: "members",
     title: "Members",
-    size: "wide",
     reads: () => ["members"],
     build(frame) {
         const all = new Table({
             caption: "Members of the cluster, newest change first",
             empty: "None: the node is stopped.",
             key: (member) => member.node,
+            text: (member) => `${member.node} ${member.status} ${member.address}`,
             columns: [
                 {title: "Node", of: (member) => member.node},
                 {title: "Status", of: (member) => mark(member.status, STATUS[member.status] ?? "idle")},
                 {title: "Since", of: (member) => age(member.since)},
                 {title: "Address", of: (member) => member.address, kind: "code"},
-                {title: "Version", of: (member) => member.version ?? "–"},
-                {title: "Metadata", of: (member) => pairs(member.metadata)},
-                {title: "Accuser", of: (member) => member.accuser ?? "–"},
-                {title: "Reason", of: (member) => member.reason ?? "–"},
+                {title: "Version", of: (member) => member.version ?? BLANK},
+                {title: "Metadata", of: metadata},
+                {title: "Console", of: ({link}) => (link ? element("a", {href: link, class: "line"}, new URL(link).host) : BLANK)},
             ],
+            pager: {list: "members", label: "Search members"},
+            opens: "member",
+            details: detailsOf((member, answers) => [advice(answers, "members", member.node), facts([
+                ["Node", member.node],
+                ["Since", moment(member.since)],
+                ["Accuser", member.accuser],
+                ["Reason", member.reason],
+                ["Incarnation", element("code", {}, member.incarnation)],
+                ["Metadata", metadata(member)],
+                ["Console", member.link && element("a", {href: member.link, class: "whole"}, member.link)],
+            ])]),
         });
         const suspicions = new Table({
             caption: "Suspicions, newest first",
             empty: "No member was suspected.",
             key: (suspicion) => `${suspicion.node} ${suspicion.incarnation} ${suspicion.since}`,
+            text: (suspicion) => `${suspicion.node} ${suspicion.accuser}`,
             columns: [
                 {title: "Node", of: (suspicion) => suspicion.node},
                 {title: "Outcome", of: (suspicion) => mark(suspicion.outcome, OUTCOME[suspicion.outcome] ?? "idle")},
                 {title: "Accuser", of: (suspicion) => suspicion.accuser},
                 {title: "Reason", of: (suspicion) => suspicion.reason},
                 {title: "Heard", of: (suspicion) => clock(suspicion.since)},
-                {title: "Ended", of: (suspicion) => (suspicion.ended ? clock(suspicion.ended) : "–")},
+                {title: "Ended", of: (suspicion) => (suspicion.ended ? clock(suspicion.ended) : BLANK)},
             ],
+            pager: {list: "suspicions", label: "Search suspicions"},
         });
         return {
             content: element("div", {class: "stack"}, all.element, suspicions.element),
             update(answers) {
                 const {members: list, total, suspicions: history} = answers.members;
+                const links = consoles(answers.summary.node, list);
                 frame.count(outOf(list, total));
-                all.update(list);
-                suspicions.update(history);
+                all.update(list.map((member) => ({...member, link: links.get(member.node)})), answers);
+                suspicions.update(history, answers);
             },
         };
     },
 };
+
+/** Without the pair `console`, whose address may have no host: the link has the complete one. */
+function metadata(member) {
+    return pairs(Object.entries(member.metadata).filter(([key]) => key !== "console"));
+}

@@ -1,15 +1,17 @@
 // The overlay: the views of this node, or those of all members. The tables below show the same data as the drawing.
 
-import {age, element, mark, millis, plural, say, svg} from "./dom.js";
+import {parameter, replaceParameters} from "./address.js";
 import {consoles, together} from "./cluster.js";
+import {element, say, svg} from "./dom.js";
 import {drawCluster, drawNode} from "./drawing.js";
+import {age, millis, plural} from "./format.js";
 import {Table} from "./table.js";
+import {BLANK, mark, pairs} from "./text.js";
 
 export const overlay = {
     id: "overlay",
     title: "Overlay",
-    size: "broad",
-    reads: () => (whole ? ["overlay", "views", "gossip", "members"] : ["views", "gossip", "members"]),
+    reads: () => ["views", "gossip", "members"],
     build(frame) {
         const canvas = svg("svg", {class: "drawing", role: "group", "aria-label": "Loading"});
         const says = element("p", {class: "says"}, "");
@@ -20,55 +22,51 @@ export const overlay = {
 
         const redraw = () => {
             // Not redrawn during a click, so that its target does not move.
-            if (latest !== null && canvas.clientWidth > 0 && !canvas.matches(":active")) {
-                const text = whole ? cluster(canvas, latest, tables.cluster) : own(canvas, latest, tables.node);
+            if (latest !== null && (!isWhole() || latest.overlay) && canvas.clientWidth > 0 && !canvas.matches(":active")) {
+                const text = isWhole() ? cluster(canvas, latest, tables.cluster) : own(canvas, latest, tables.node);
                 canvas.setAttribute("aria-label", text);
                 say(says, text);
             }
-        };
-        const choose = (all) => {
-            whole = all;
-            tables.node.element.hidden = all;
-            tables.cluster.element.hidden = !all;
-            explained.show(all);
-            frame.count(all ? "whole cluster" : "this node");
-            if (all && !latest?.overlay) {
-                say(says, "Asking the members…");
-            } else {
-                redraw();
-            }
-            frame.look();
         };
         tables.cluster.element.hidden = true;
         const explained = legend();
         explained.show(false);
         // An element that is always as wide as the panel.
-        const choice = element("div", {}, modes(choose));
+        const choice = element("div", {}, modes());
         new ResizeObserver(redraw).observe(choice);
         canvas.addEventListener("pointerup", () => setTimeout(redraw));
         return {
             content: element("div", {class: "stack"}, choice, canvas, explained.element, says, details),
+            details: () => (isWhole() ? ["overlay"] : []),
             update(answers) {
-                latest = answers;
-                if (!whole || answers.overlay) {
-                    redraw();
+                const whole = isWhole();
+                latest = {...answers};
+                choice.querySelector(`input[value=${whole ? "cluster" : "node"}]`).checked = true;
+                tables.node.element.hidden = whole;
+                tables.cluster.element.hidden = !whole;
+                explained.show(whole);
+                if (whole && !answers.overlay) {
+                    say(says, "Asking the members…");
                 }
+                redraw();
             },
         };
     },
 };
 
-let whole = false;
+function isWhole() {
+    return parameter("overlay") === "cluster";
+}
 
-function modes(choose) {
-    const mode = (text, checked, all) => {
+function modes() {
+    const mode = (text, all) => {
         const radio = element("input", {type: "radio", name: "mode", value: all ? "cluster" : "node"});
-        radio.checked = checked;
-        radio.addEventListener("change", () => choose(all));
+        radio.checked = all === isWhole();
+        radio.addEventListener("change", () => replaceParameters({overlay: all ? "cluster" : null}));
         return element("label", {}, radio, element("span", {}, text));
     };
     return element("fieldset", {class: "modes"}, element("legend", {}, "Show"),
-        mode("This node", true, false), mode("Whole cluster", false, true));
+        mode("This node", false), mode("Whole cluster", true));
 }
 
 /** The legend of lines and dots. Each of the two drawings has a dot that the other does not have. */
@@ -105,7 +103,7 @@ function own(canvas, {summary, views, gossip, members}, tables) {
     }
     const links = consoles(summary.node, members.members);
     drawNode(canvas, {self, active: views.active, passive: views.passive, kinds, statuses, links});
-    tables.active.update(views.active.map((peer) => ({...peer, kind: kinds.get(peer.node) ?? "–"})));
+    tables.active.update(views.active.map((peer) => ({...peer, kind: kinds.get(peer.node) ?? BLANK})));
     tables.passive.update(views.passive);
     return `${self} has ${plural(views.active.length, "active peer", "active peers")} of at most ${views.activeSize}`
         + ` and ${plural(views.passive.length, "passive one", "passive ones")} of at most ${views.passiveSize}.`;
@@ -131,7 +129,7 @@ function nodeTables() {
         key: (peer) => peer.node,
         columns: [
             {title: "Node", of: (peer) => peer.node},
-            {title: "Edge", of: (peer) => (peer.kind === "–" ? "–" : mark(peer.kind, peer.kind))},
+            {title: "Edge", of: (peer) => (peer.kind === BLANK ? BLANK : mark(peer.kind, peer.kind))},
             {title: "RTT", of: (peer) => millis(peer.rttMillis), kind: "number"},
             {title: "Since", of: (peer) => age(peer.since)},
             {title: "Address", of: (peer) => peer.address, kind: "code"},
@@ -174,7 +172,5 @@ function clusterTables() {
 }
 
 function neighbours(list) {
-    const items = list.map(({node, eager, rttMillis}) =>
-        element("li", {}, `${node} `, element("span", {class: "soft"}, `${eager ? "eager" : "lazy"}, ${millis(rttMillis)}`)));
-    return element("ul", {class: "pairs"}, ...items);
+    return pairs(list.map(({node, eager, rttMillis}) => [node, `${eager ? "eager" : "lazy"}, ${millis(rttMillis)}`]));
 }

@@ -1,128 +1,135 @@
-// What is to come, by topic; of one topic each reminder, with buttons, and the last runs.
+// The topics of reminders; of the open topic, its reminders with buttons for operators, and the last runs.
 
-import {Choice, entry} from "./choice.js";
-import {element, mark, moment, outOf} from "./dom.js";
-import {isOneSegment, mayOperate, operations} from "./operation.js";
-import {lastRuns, running, schedule, words} from "./runs.js";
-import {Table} from "./table.js";
+import {advice} from "./advice.js";
+import {element, render} from "./dom.js";
+import {moment, number, outOf} from "./format.js";
+import {pathOf} from "./node.js";
+import {actions} from "./operation.js";
+import {searched} from "./pager.js";
+import {attempts, lastRuns, running, schedule, shortError} from "./runs.js";
+import {detailsOf, Table} from "./table.js";
+import {BLANK, facts, mark, message, names, someNames} from "./text.js";
 
 export const reminders = {
     id: "reminders",
     title: "Reminders",
-    size: "wide",
-    reads: () => ["reminders"],
-    details: () => (chosen === null ? [] : [entry("reminders", chosen)]),
+    reads: () => [searched("reminders")],
     build(frame) {
-        const topics = new Table({
-            caption: "Reminders of each topic",
+        const table = new Table({
+            caption: "Topics by name",
             empty: "None waits, and no node handles any. A method with @ReminderListener does.",
             key: (topic) => topic.topic,
             columns: [
-                {title: "Topic", of: name},
-                {title: "Next", of: (topic) => (topic.next ? moment(topic.next) : "–")},
-                {title: "Waiting", of: (topic) => `${topic.waiting}`, kind: "number"},
-                {title: "Overdue", of: (topic) => counted(topic.overdue), kind: "number"},
-                {title: "Failed", of: (topic) => counted(topic.failed), kind: "number"},
-                {title: "Handled by", of: (topic) => topic.nodes.join(", ") || mark("no node", "warn")},
+                {title: "Topic", of: (topic) => topic.topic},
+                {title: "Waiting", of: (topic) => number(topic.waiting), kind: "number"},
+                {title: "Overdue", of: (topic) => counted(topic.overdue, "warn"), kind: "number"},
+                {title: "Overrunning", of: (topic) => counted(topic.overrunning, "warn"), kind: "number"},
+                {title: "Failed", of: (topic) => counted(topic.failed, "bad"), kind: "number"},
+                {title: "Next", of: (topic) => moment(topic.next)},
+                {title: "Handled by", of: (topic) => (topic.nodes.length > 0 ? someNames(topic.nodes) : mark("no node", "warn"))},
             ],
-        });
-        const {result, button} = operations(frame.look);
-        const all = new Table({
-            caption: "Reminders of this topic, failed ones first",
-            empty: "None.",
-            key: (reminder) => reminder.reminder,
-            columns: [
-                {title: "Reminder", of: (reminder) => reminder.reminder},
-                {title: "State", of: state},
-                {title: "Next", of: (reminder) => (reminder.next ? moment(reminder.next) : "–")},
-                {title: "Repeats", of: (reminder) => (reminder.recurrence ? schedule(reminder.recurrence) : "–")},
-                {title: "Attempts", of: ({attempts, lastRun}) => `${attempts || (lastRun?.attempt ?? 0)}`, kind: "number"},
-                {title: "Last failure", of: (reminder) => reminder.lastRun?.error ?? "–"},
-                {title: "Change", of: (reminder) => changes(reminder, button)},
-            ],
-        });
-        const runs = lastRuns(true);
-        const total = element("p", {class: "says", hidden: ""});
-        const topic = element("div", {class: "stack", hidden: ""}, all.element, total, result, runs.element);
-
-        let latest = null;
-        const show = () => {
-            const content = chosen === null ? null : latest?.[entry("reminders", chosen)];
-            topic.hidden = !content;
-            if (content) {
-                const may = mayOperate(latest.summary) && isOneSegment(content.topic);
-                all.update(content.reminders.map((reminder) => ({...reminder, topic: content.topic, may})));
-                total.hidden = content.reminders.length === content.total;
-                total.textContent = `${outOf(content.reminders, content.total)} reminders are shown.`;
-                runs.update(content.lastRuns);
-            }
-        };
-        const choice = new Choice("Show the topic", (name) => {
-            chosen = name;
-            show();
-            frame.look();
+            pager: {list: "reminders", label: "Search topics"},
+            opens: "topic",
+            details,
         });
         return {
-            content: element("div", {class: "stack"}, topics.element, choice.element, topic),
+            content: table.element,
+            details: () => table.reads(),
             update(answers) {
-                latest = answers;
-                frame.count(outOf(answers.reminders.topics, answers.reminders.total));
-                topics.update(answers.reminders.topics);
-                choice.update(answers.reminders.topics.map((one) => one.topic));
-                show();
+                const {topics, total} = answers[searched("reminders")];
+                frame.count(`${outOf(topics, total)} ${total === 1 ? "topic" : "topics"}`);
+                table.update(topics, answers);
             },
         };
     },
 };
 
-/** The topic whose reminders are shown. */
-let chosen = null;
-
-function name({topic, overrunning}) {
-    return overrunning > 0 ? words(topic, mark(`${overrunning} running too long`, "bad")) : topic;
+function counted(count, kind) {
+    return count > 0 ? mark(number(count), kind) : "0";
 }
 
-function counted(count) {
-    return count > 0 ? mark(`${count}`, "bad") : "0";
+function details(topic) {
+    const all = new Table({
+        caption: "Reminders, failed ones first",
+        empty: "None.",
+        key: (reminder) => reminder.reminder,
+        columns: [
+            {title: "Reminder", of: (reminder) => reminder.reminder},
+            {title: "State", of: state},
+            {title: "Next", of: (reminder) => moment(reminder.next)},
+            {title: "Repeats", of: (reminder) => (reminder.recurrence ? schedule(reminder.recurrence) : BLANK)},
+            {title: "Attempts", of: attempts, kind: "number"},
+            {title: "Last failure", of: (reminder) => shortError(reminder.lastRun), kind: "cut"},
+            {title: "Actions", of: (reminder, answers) => actions(answers, ...operations(topic, reminder)), kind: "actions"},
+        ],
+        pager: {list: "topic", label: "Search reminders", states: ["failed", "overdue", "overrunning", "running"]},
+        opens: "topic.reminder",
+        details: detailsOf(({reminder, runningAt, lastRun}) => [facts([
+            ["Reminder", reminder],
+            ["Running on", runningAt],
+            ["Last run", lastRun ? moment(lastRun.startedAt) : "none"],
+            ["Ran on", lastRun?.node],
+            ["Error", lastRun?.error && message(lastRun.error)],
+        ])]),
+    });
+    const path = () => pathOf("reminders", {name: topic, ...all.query()});
+    const above = element("div", {class: "stack"});
+    const below = element("div");
+    const runs = lastRuns("topic");
+    return {
+        element: element("div", {class: "stack"}, above, all.element, runs.element, below),
+        reads: () => [path()],
+        update({nodes}, answers) {
+            render(above, advice(answers, "reminders", topic));
+            render(below, facts([["Topic", topic], ["Handled by", names(nodes)]]));
+            const page = answers[path()];
+            if (page) {
+                all.updatePage(page.reminders, page.matching, answers);
+                runs.update(page.lastRuns, answers);
+            }
+        },
+    };
 }
 
-function state({runningAt, overrunning, failed, overdue, next}) {
-    if (runningAt) {
-        return running({runningAt, overrunning});
+function state(reminder) {
+    if (reminder.runningAt) {
+        return running(reminder);
     }
-    if (failed) {
+    if (reminder.failed) {
         return mark("failed", "bad");
     }
-    if (overdue) {
-        return mark("overdue", "bad");
+    if (reminder.overdue) {
+        return mark("overdue", "warn");
     }
-    return next ? mark("waiting", "idle") : mark("done", "good");
+    return reminder.next ? mark("waiting", "idle") : mark("done", "good");
 }
 
-/** What an operator can do with a reminder. One that is done only waits to be forgotten. */
-function changes({may, topic, reminder, runningAt, failed, next}, button) {
-    if (!may || !(runningAt || failed || next)) {
-        return "–";
+/** A reminder that is done only waits to be forgotten, and has no operations. */
+function operations(topic, {reminder, runningAt, failed, next}) {
+    if (!(runningAt || failed || next)) {
+        return [];
     }
-    const change = (what) => ({path: `reminders/${encodeURIComponent(topic)}`, parameters: {reminder, change: what}});
-    const remove = button({
-        ...change("cancel"),
-        title: `Remove ${reminder}`,
-        text: "This reminder does not come any more, on any node. A handler that is at work goes on.",
-        told: () => "It does not come any more.",
-    }, "Remove");
-    if (runningAt) {
-        return words(button({
-            ...change("interrupt"),
-            title: `Interrupt ${reminder}`,
-            text: "The thread of its handler is interrupted, and the attempt counts as failed. If attempts are left, the reminder comes again.",
-            told: () => "Its node interrupts the handler.",
-        }, "Interrupt"), remove);
-    }
-    return words(button({
-        ...change("now"),
-        title: `Run ${reminder} now`,
-        text: "One of the nodes that handle the topic gets this reminder at once. If it repeats, its next time stays as it is.",
-        told: () => "It comes as soon as a node can handle it.",
-    }, "Run now"), remove);
+    const change = (what, result, operation) =>
+        ({path: pathOf("reminders", {name: topic}), body: {reminder, change: what}, result: () => result, ...operation});
+    return [
+        runningAt
+            ? change("interrupt", "Its node interrupts the handler.", {
+                label: "Interrupt",
+                title: `Interrupt ${reminder}`,
+                text: "The thread of its handler is interrupted, and the attempt counts as failed. If attempts are left, the reminder fires again.",
+                destructive: true,
+            })
+            : change("now", "It fires as soon as a node can handle it.", {
+                label: "Fire now",
+                title: `Fire ${reminder} now`,
+                text: "One of the nodes that handle the topic gets this reminder at once. If it repeats, its next time stays as it is.",
+            }),
+        change("cancel", "It does not fire any more.", {
+            label: "Cancel",
+            confirm: "Cancel the reminder",
+            title: `Cancel ${reminder}`,
+            text: "The reminder is removed on all nodes, with its payload. A handler that is running continues.",
+            destructive: true,
+        }),
+    ];
 }

@@ -1,12 +1,12 @@
 // The services that members offer.
 
-import {age, pairs} from "./dom.js";
-import {Table} from "./table.js";
+import {age, moment} from "./format.js";
+import {detailsOf, Table} from "./table.js";
+import {facts, pairs} from "./text.js";
 
 export const services = {
     id: "services",
     title: "Services",
-    size: "half",
     reads: () => ["services"],
     build(frame) {
         const table = new Table({
@@ -17,8 +17,12 @@ export const services = {
                 {title: "Service", of: (instance) => instance.service},
                 {title: "Node", of: (instance) => instance.node},
                 {title: "Since", of: (instance) => age(instance.since)},
-                {title: "Metadata", of: (instance) => pairs(instance.metadata)},
+                {title: "Metadata", of: (instance) => pairs(Object.entries(instance.metadata))},
             ],
+            pager: {list: "services", label: "Search services"},
+            opens: "service",
+            details: detailsOf(({service, node, since, metadata}) =>
+                [facts([["Service", service], ["Node", node], ["Since", moment(since)], ["Metadata", pairs(Object.entries(metadata))]])]),
         });
         return {
             content: table.element,

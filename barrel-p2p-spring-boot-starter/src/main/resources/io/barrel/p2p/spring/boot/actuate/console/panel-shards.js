@@ -1,52 +1,86 @@
-// How work is divided among the nodes.
+// How work is divided among the nodes; of the open group, the owner of each partition.
 
-import {element, mark, outOf} from "./dom.js";
+import {advice} from "./advice.js";
+import {element, render} from "./dom.js";
+import {number, outOf} from "./format.js";
+import {pathOf} from "./node.js";
+import {searched} from "./pager.js";
 import {Table} from "./table.js";
+import {BLANK, facts, mark, names, pairs} from "./text.js";
 
 export const shards = {
     id: "shards",
     title: "Shards",
-    size: "half",
-    reads: () => ["shards"],
+    reads: () => [searched("shards")],
     build(frame) {
         const table = new Table({
-            caption: "Partitions of each group",
+            caption: "Groups by name",
             empty: "No node takes part in a group. Sharding.join divides work among nodes.",
             key: (group) => group.group,
             columns: [
                 {title: "Group", of: (group) => group.group},
-                {title: "Partitions", of: (group) => `${group.partitions}`, kind: "number"},
-                {title: "Of each node", of: ofEachNode},
-                {title: "Unowned", of: (group) => (group.unowned > 0 ? mark(`${group.unowned}`, "warn") : "0"), kind: "number"},
+                {title: "Partitions", of: (group) => number(group.partitions), kind: "number"},
+                {title: "Moving", of: (group) => number(group.moving), kind: "number"},
+                {title: "Unowned", of: (group) => (group.unowned > 0 ? mark(number(group.unowned), "bad") : "0"), kind: "number"},
+                {title: "Owners", of: owners},
             ],
+            pager: {list: "shards", label: "Search groups"},
+            opens: "group",
+            details,
         });
-        const conflict = element("p", {class: "says", hidden: ""},
-            "A conflicting node gets no partitions, because it says another number of them than the others.");
-        const failure = element("p", {class: "says", hidden: ""},
-            "Nobody serves a failed partition: its listener threw in acquired on this node. The node tries again, and its log has the cause.");
         return {
-            content: element("div", {class: "stack"}, table.element, conflict, failure),
+            content: table.element,
+            details: () => table.reads(),
             update(answers) {
-                const {shards: groups, total} = answers.shards;
-                frame.count(outOf(groups, total));
-                table.update(groups);
-                conflict.hidden = groups.every((group) => group.conflicting.length === 0);
-                failure.hidden = groups.every((group) => failed(group) === 0);
+                const {shards: groups, total} = answers[searched("shards")];
+                frame.count(`${outOf(groups, total)} ${total === 1 ? "group" : "groups"}`);
+                table.update(groups, answers);
             },
         };
     },
 };
 
-function ofEachNode(group) {
-    const {owners, conflicting} = group;
-    const item = (node, has) => element("li", {}, element("span", {class: "soft"}, node), " ", has);
-    return element("ul", {class: "pairs"},
-        ...owners.map(({node, partitions}) => item(node, `${partitions}`)),
-        ...conflicting.map((node) => item(node, mark("conflicting", "bad"))),
-        ...(failed(group) > 0 ? [item("this node", mark(`${failed(group)} failed`, "bad"))] : []));
+function owners({owners: all, conflicting, failed}) {
+    return pairs([
+        ...all.map(({node, partitions}) => [node, number(partitions)]),
+        ...conflicting.map((node) => [node, mark("conflicting", "bad")]),
+        ...(failed.length > 0 ? [["this node", mark(`${failed.length} failed`, "bad")]] : []),
+    ]);
 }
 
-// A node of an earlier release does not report failures.
-function failed(group) {
-    return group.failed?.length ?? 0;
+function details(name) {
+    const partitions = new Table({
+        caption: "Owner of each partition",
+        empty: "None.",
+        key: ({partition}) => `${partition}`,
+        columns: [
+            {title: "Partition", of: ({partition}) => `${partition}`},
+            {title: "Owner", of: ({owner, failed}) => (failed ? mark("failed on this node", "bad") : owner ?? mark("nobody", "bad"))},
+            {title: "Moving to", of: ({movingTo}) => movingTo ?? BLANK},
+        ],
+        pager: {list: "group", label: "Partition or node", states: ["unowned", "moving"]},
+    });
+    const about = element("div", {class: "stack"});
+    const path = () => {
+        const {search, ...page} = partitions.query();
+        return pathOf("shards", {name, [/^\d{1,9}$/.test(search) ? "partition" : "search"]: search, ...page});
+    };
+    return {
+        element: element("div", {class: "stack"}, about, partitions.element),
+        reads: () => [path()],
+        update({held, acquiring, conflicting, failed}, answers) {
+            render(about, advice(answers, "shards", name), facts([
+                ["Group", name],
+                ["On this node", `${number(held)} held, ${number(acquiring)} being acquired`],
+                ["Conflicting", conflicting.length > 0 && element("span", {}, names(conflicting),
+                    ". A conflicting node gets no partitions, because it says another number of them than the others.")],
+                ["Failed", failed.length > 0
+                    && "Nobody serves a failed partition: its listener threw in acquired on this node. The node tries again, and its log has the cause."],
+            ]));
+            const page = answers[path()];
+            if (page) {
+                partitions.updatePage(page.assignments.map((one) => ({...one, failed: failed.includes(one.partition)})), page.matching, answers);
+            }
+        },
+    };
 }

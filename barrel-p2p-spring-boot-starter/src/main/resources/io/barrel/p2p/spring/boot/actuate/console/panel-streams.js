@@ -1,18 +1,18 @@
 // The open streams of the application.
 
-import {age, bytes, outOf} from "./dom.js";
+import {age, bytes, outOf} from "./format.js";
 import {Table} from "./table.js";
 
 export const streams = {
     id: "streams",
     title: "Streams",
-    size: "wide",
     reads: () => ["streams"],
     build(frame) {
         const table = new Table({
             caption: "Open streams, newest first",
             empty: "No open streams.",
             key: (stream) => `${stream.node} ${stream.tag} ${stream.since}`,
+            text: (stream) => `${stream.node} ${stream.tag}`,
             columns: [
                 {title: "Stream", of: (stream) => stream.tag},
                 {title: "Node", of: (stream) => stream.node},
@@ -22,6 +22,7 @@ export const streams = {
                 {title: "Read there", of: (stream) => bytes(stream.confirmed), kind: "number"},
                 {title: "Arrived", of: (stream) => bytes(stream.arrived), kind: "number"},
             ],
+            pager: {list: "streams", label: "Search streams"},
         });
         return {
             content: table.element,

@@ -1,26 +1,27 @@
-// What the panels of jobs and of reminders have in common.
+// What jobs and reminders have in common.
 
-import {element, mark, moment} from "./dom.js";
-import {Table} from "./table.js";
+import {duration, moment} from "./format.js";
+import {detailsOf, Table} from "./table.js";
+import {BLANK, facts, mark, message} from "./text.js";
 
-const SECOND = 1000;
-const MINUTE = 60;
-
-/** A table of runs that ended. Those of a topic name their reminders. */
-export function lastRuns(ofTopic) {
+/** A table of runs that ended, for the details of a `job` or a `topic`. Those of a topic name their reminders. */
+export function lastRuns(of) {
     return new Table({
         caption: "Last runs, latest first",
         empty: "None has ended yet.",
-        key: (run) => JSON.stringify(run),
+        key: (run) => `${run.startedAt} ${run.node} ${run.reminder ?? run.attempt}`,
         columns: [
-            ...(ofTopic ? [{title: "Reminder", of: (run) => run.reminder}] : []),
+            ...(of === "topic" ? [{title: "Reminder", of: (run) => run.reminder}] : []),
             {title: "Scheduled for", of: (run) => moment(run.scheduledFor)},
             {title: "Began", of: (run) => moment(run.startedAt)},
             {title: "Took", of: (run) => duration(run.tookMillis), kind: "number"},
             {title: "Node", of: (run) => run.node},
             {title: "Attempt", of: (run) => `${run.attempt}`, kind: "number"},
-            {title: "Result", of: result},
+            {title: "Result", of: ({error, givenUp}) => (error ? mark(givenUp ? "given up" : "failed", "bad") : mark("done", "good"))},
+            {title: "Error", of: shortError, kind: "cut"},
         ],
+        opens: `${of}.run`,
+        details: detailsOf((run) => [facts([["Error", run.error ? message(run.error) : "none"]])]),
     });
 }
 
@@ -34,24 +35,17 @@ export function schedule(recurrence) {
     return interval ? `every ${interval.toLowerCase()}` : recurrence.replace(/^cron:/, "");
 }
 
-/** A run that is under way. */
-export function running({runningAt, overrunning}) {
-    return words(runningAt, overrunning ? mark("running too long", "bad") : mark("running", "good"));
+/** The state of a run that is under way. */
+export function running({overrunning}) {
+    return overrunning ? mark("running too long", "warn") : mark("running", "good");
 }
 
-/** Several things beside each other. */
-export function words(...parts) {
-    return element("span", {class: "words"}, ...parts);
+/** How many attempts the present occurrence has had, or else the last one. */
+export function attempts(task) {
+    return `${task.attempts || (task.lastRun?.attempt ?? 0)}`;
 }
 
-function result({error, givenUp}) {
-    return error ? words(mark(givenUp ? "given up" : "failed", "bad"), error) : mark("done", "good");
-}
-
-function duration(millis) {
-    if (millis < SECOND) {
-        return `${millis} ms`;
-    }
-    const seconds = Math.round(millis / SECOND);
-    return seconds < MINUTE ? `${seconds} s` : `${Math.floor(seconds / MINUTE)} min ${seconds % MINUTE} s`;
+/** The error of a run without the package of its exception, which would fill the column. */
+export function shortError(run) {
+    return run?.error?.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "") ?? BLANK;
 }

@@ -1,92 +1,154 @@
-// Tables that keep the elements of rows whose data does not change.
+// A table whose rows are updated in place, with search, pages, and details below the row that the address names.
 
-import {element} from "./dom.js";
+import {addressWith, parameter} from "./address.js";
+import {element, focusableWhileItScrolls, render} from "./dom.js";
+import {PAGE_SIZE, Pager} from "./pager.js";
+import {BLANK} from "./text.js";
 
 /**
- * A table.
- *
- * columns: [{title, of: item => text or node, kind}], where kind is "number", "code" or missing; the first column is the header of the row.
+ * - `columns`: [{title, of: (item, answers) => text or node, kind}]. The first is the header of the row. `kind` is "number", "code",
+ *   "cut" for a text of which one line is shown, "actions", or missing.
+ * - `key`: item => what identifies its row.
+ * - `pager`: the options of a {@link Pager}, if the list can be long; `text`: item => what is searched, by default the key.
+ * - `opens`: the parameter of the address that names the open row, if rows have details.
+ * - `details`: key => {element, update: (item, answers) => …, reads: () => [paths]}; see {@link detailsOf}.
  */
 export class Table {
 
-    #columns;
-    #key;
-    #empty;
+    #options;
+    #pager;
     #head;
     #body = element("tbody", {role: "rowgroup"});
+    #missing = element("p", {class: "says"});
     #rows = new Map();
+    #open = null;
 
-    constructor({caption, columns, key, empty}) {
-        this.#columns = columns;
-        this.#key = key;
-        this.#empty = empty;
-        const head = element("tr", {role: "row"});
-        for (const column of columns) {
-            const kind = column.kind === "number" ? "number" : "";
-            head.append(element("th", {scope: "col", role: "columnheader", class: kind}, column.title));
-        }
-        this.#head = element("thead", {role: "rowgroup"}, head);
-        this.element = element("div", {class: "scroll"},
-            element("table", {role: "table"},
-                element("caption", {}, caption), this.#head, this.#body));
-        focusableWhileItScrolls(this.element, caption);
-        this.update([]);
+    constructor(options) {
+        const {caption, columns, pager} = options;
+        this.#options = options;
+        this.#pager = pager && new Pager(pager);
+        const title = (column) => element("th", {scope: "col", role: "columnheader", class: column.kind ?? null},
+            element("span", {class: column.kind === "actions" ? "unseen" : null}, column.title));
+        this.#head = element("thead", {role: "rowgroup", hidden: ""}, element("tr", {role: "row"}, ...columns.map(title)));
+        const region = element("div", {class: "scroll"},
+            element("table", {role: "table"}, element("caption", {}, caption), this.#head, this.#body));
+        focusableWhileItScrolls(region, caption);
+        this.element = element("div", {class: "list"}, this.#pager?.element ?? "", this.#missing, region);
+        this.#show([], {}, "Loading…");
     }
 
-    update(items) {
-        const rows = new Map();
-        for (const item of items) {
-            const key = this.#key(item);
-            const says = JSON.stringify(item);
-            const known = this.#rows.get(key);
-            rows.set(key, known?.says === says ? known : {says, element: this.#row(item)});
+    /** The paths that the details of the open row read. */
+    reads() {
+        return this.#open?.details.reads?.() ?? [];
+    }
+
+    /** The search and the page that the address asks for, as parameters of the endpoint. */
+    query() {
+        return this.#pager.query();
+    }
+
+    /** Shows a whole list, which is searched and divided into pages here. */
+    update(items, answers) {
+        if (!this.#pager) {
+            this.#show(items, answers, this.#options.empty);
+            return;
         }
-        this.#rows = rows;
-        const wanted = [...rows.values()].map((row) => row.element);
-        const there = [...this.#body.children];
-        this.#head.hidden = wanted.length === 0;
-        if (wanted.length === 0) {
-            const none = element("td", {role: "cell", class: "none", colspan: this.#columns.length}, this.#empty);
-            this.#replace([element("tr", {role: "row"}, none)]);
-        } else if (wanted.length !== there.length || wanted.some((row, i) => row !== there[i])) {
-            this.#replace(wanted);
+        const {key, text = key} = this.#options;
+        const search = (this.query().search ?? "").toLowerCase();
+        const matches = items.filter((item) => text(item).toLowerCase().includes(search));
+        const opened = this.#openKey();
+        const query = this.#pager.query(Math.floor(Math.max(0, matches.findIndex((item) => key(item) === opened)) / PAGE_SIZE) + 1);
+        this.updatePage(matches.slice(query.offset, query.offset + PAGE_SIZE), matches.length, answers, query);
+    }
+
+    /** Shows one page of a list in which that many items match the query. */
+    updatePage(items, matching, answers, query = this.query()) {
+        this.#pager.update(query, matching);
+        this.#show(items, answers, query.search || query.state ? "Nothing matches." : this.#options.empty);
+        const opened = this.#openKey();
+        render(this.#missing, ...(opened === null || this.#open ? [] : [
+            `“${opened}” is not among these. `,
+            query.search === opened ? "" : element("a", {href: this.#pager.addressOfSearch(opened)}, "Search for it"),
+        ]));
+    }
+
+    #openKey() {
+        return this.#options.opens ? parameter(this.#options.opens) : null;
+    }
+
+    /** If the element with the focus is gone afterwards, the focus goes to the panel. */
+    #show(items, answers, empty) {
+        const {columns, key} = this.#options;
+        const focused = document.activeElement;
+        const hadFocus = this.#body.contains(focused);
+        const opened = this.#openKey();
+        const openItem = items.find((item) => key(item) === opened);
+        if (!openItem) {
+            this.#open = null;
+        } else if (this.#open?.key !== opened) {
+            this.#open = this.#opened(opened);
+        }
+        this.#rows = new Map(items.map((item) => [key(item), this.#row(item, item === openItem, answers)]));
+        const rows = [...this.#rows].flatMap(([name, row]) => (name === this.#open?.key ? [row, this.#open.row] : [row]));
+        this.#head.hidden = rows.length === 0;
+        this.#arrange(rows.length > 0 ? rows
+            : [element("tr", {role: "row"}, element("td", {role: "cell", class: "none", colspan: columns.length}, empty))]);
+        this.#open?.details.update(openItem, answers);
+        if (hadFocus && !focused.isConnected) {
+            this.element.closest(".panel").focus({preventScroll: true});
         }
     }
 
-    /** Keeps the focus where it is, or takes it to the panel if the row with it is gone. */
-    #replace(rows) {
-        const focused = this.#body.contains(document.activeElement) ? document.activeElement : null;
-        this.#body.replaceChildren(...rows);
-        (focused?.isConnected ? focused : focused && this.element.closest(".panel"))?.focus({preventScroll: true});
+    #opened(key) {
+        const details = this.#options.details(key);
+        const cell = element("td", {role: "cell", colspan: this.#options.columns.length}, details.element);
+        return {key, details, row: element("tr", {role: "row", class: "details"}, cell)};
     }
 
-    #row(item) {
-        const row = element("tr", {role: "row"});
-        this.#columns.forEach((column, i) => {
-            const value = column.of(item);
-            const attributes = {class: value === "–" ? "blank" : column.kind ?? "", "data-title": column.title};
-            const cell = i === 0
-                ? element("th", {scope: "row", role: "rowheader", ...attributes}, value)
-                : element("td", {role: "cell", ...attributes}, value);
-            row.append(cell);
+    /** Never moves the row with the focus. */
+    #arrange(rows) {
+        const focused = [...this.#body.children].find((row) => row.contains(document.activeElement));
+        [...this.#body.children].filter((row) => !rows.includes(row)).forEach((row) => row.remove());
+        rows.forEach((row, i) => {
+            while (row === focused && this.#body.children[i] !== row) {
+                this.#body.children[i].remove();
+            }
+            if (this.#body.children[i] !== row) {
+                this.#body.insertBefore(row, this.#body.children[i] ?? null);
+            }
         });
+    }
+
+    #row(item, isOpen, answers) {
+        const {columns, key, opens} = this.#options;
+        const row = this.#rows.get(key(item)) ?? element("tr", {role: "row", onclick: opens ? toggle : null});
+        row.className = isOpen ? "opens open" : opens ? "opens" : "";
+        render(row, ...columns.map(({title, of, kind = ""}, i) => {
+            const value = of(item, answers);
+            const attributes = {class: value === BLANK ? `${kind} blank` : kind, "data-title": title};
+            // Longer than this, a name may be cut.
+            const line = typeof value === "string" ? element("span", {class: "line", title: value.length > 24 ? value : null}, value) : value;
+            if (i > 0) {
+                return element("td", {role: "cell", ...attributes}, line);
+            }
+            return element("th", {scope: "row", role: "rowheader", ...attributes},
+                opens ? element("a", {href: addressWith({[opens]: isOpen ? null : key(item)}), "aria-expanded": isOpen}, line) : line);
+        }));
         return row;
     }
 }
 
-/** Makes a region focusable while it scrolls, so that it can be scrolled with the keyboard. */
-export function focusableWhileItScrolls(region, name) {
-    const observer = new ResizeObserver(() => {
-        if (region.scrollWidth > region.clientWidth || region.scrollHeight > region.clientHeight) {
-            region.setAttribute("tabindex", "0");
-            region.setAttribute("role", "region");
-            region.setAttribute("aria-label", name);
-        } else {
-            region.removeAttribute("tabindex");
-            region.removeAttribute("role");
-            region.removeAttribute("aria-label");
-        }
-    });
-    // Its content may grow while the region does not.
-    [region, ...region.children].forEach((one) => observer.observe(one));
+/** A click anywhere on a row follows its link, unless it hits a control or ends a selection of text. */
+function toggle({target, currentTarget}) {
+    if (!target.closest("a, button, summary") && getSelection().isCollapsed) {
+        currentTarget.querySelector("th a").click();
+    }
+}
+
+/** The `details` of a table whose rows need no further request. `parts` is (item, answers) => [nodes]. */
+export function detailsOf(parts) {
+    return () => {
+        const content = element("div", {class: "stack"});
+        return {element: content, update: (item, answers) => render(content, ...parts(item, answers))};
+    };
 }

@@ -1,0 +1,63 @@
+// What each problem that the node reports is called, and where the console shows its subject.
+
+import {addressOf} from "./address.js";
+
+export const TONES = {ok: "good", warning: "warn", error: "bad"};
+
+const TITLES = {
+    job_failing: "Job fails",
+    job_overrunning: "Job runs too long",
+    job_unattended: "Job without a node",
+    reminders_failed: "Reminders failed",
+    reminders_overdue: "Reminders overdue",
+    election_without_leader: "No leader",
+    partitions_without_owner: "Unowned partitions",
+    member_suspected: "Member suspected",
+    store_failing: "Store fails",
+    database_failing: "Database fails",
+    not_synchronized: "Not synchronized",
+    evictions_local: "Evictions stay local",
+    name_conflict: "Name conflict",
+    node_stopped: "Node stopped",
+    node_isolated: "Node isolated",
+};
+
+/** By section of the endpoint: the view, and either the parameter that opens a row or the panel. */
+const PLACES = {
+    schedules: {view: "jobs", row: "job"},
+    reminders: {view: "jobs", row: "topic"},
+    leaders: {view: "leaders", row: "election"},
+    shards: {view: "leaders", row: "group"},
+    scope: {view: "leaders", row: "conflict"},
+    members: {view: "members", row: "member"},
+    views: {view: "members", panel: "connections"},
+    node: {view: "members", panel: "members"},
+    store: {view: "data", panel: "replication"},
+    sync: {view: "data", panel: "replication"},
+    database: {view: "data", panel: "database"},
+    caches: {view: "data", row: "manager"},
+};
+
+const FILTERS = {
+    reminders_failed: {"topic.state": "failed"},
+    reminders_overdue: {"topic.state": "overdue"},
+};
+
+export function titleOf({code}) {
+    return TITLES[code] ?? code.replaceAll("_", " ");
+}
+
+/** The view that shows the subject of a problem, and the address of its row; null if the console does not show it. */
+export function placeOf({code, section, name}) {
+    const place = PLACES[section];
+    if (!place) {
+        return null;
+    }
+    const target = place.row ? {[place.row]: name, ...FILTERS[code]} : {panel: place.panel};
+    return {view: place.view, address: addressOf(place.view, target)};
+}
+
+/** The problems of one row, or of a whole section. */
+export function problemsOf(answers, section, name) {
+    return (answers.problems?.problems ?? []).filter((problem) => problem.section === section && (name === undefined || problem.name === name));
+}
