@@ -6,14 +6,14 @@ import java.util.Locale;
 public enum NodeState {
     /** Not started, or stopped. */
     STOPPED,
-    /** It has had no active peer yet, or the last one left normally. Contacts are being tried. */
+    /** It has had no active peer yet, or the last one is known to be gone. Contacts are being tried. */
     JOINING,
     /** It knows no contact: a first node that others may join. */
     ALONE,
     /** It has at least one active peer. */
     JOINED,
     /**
-     * It lost its last active peer, which did not leave normally. Contacts are tried without end. The state also ends if the
+     * It lost its last active peer, which neither left normally nor is known to have ended. Contacts are tried without end. The state also ends if the
      * roster learns later that the peer has left.
      */
     ISOLATED,

@@ -70,6 +70,10 @@ public final class InMemoryCluster extends TestCluster {
         network.time().moveToCurrentThread();
     }
 
+    MemoryNetwork memoryNetwork() {
+        return network;
+    }
+
     /** The wall clock of the nodes. */
     public Clock clock() {
         return network.time().clock();

@@ -298,7 +298,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     }
 
     /**
-     * Ends a node without telling the others, as {@code kill -9} does. An application outside the cluster may be told
+     * Ends a node without telling the others, as a power failure does. An application outside the cluster may be told
      * by its transport.
      */
     public void crash(TestNode node) {

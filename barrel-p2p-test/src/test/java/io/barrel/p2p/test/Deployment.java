@@ -46,7 +46,7 @@ final class Deployment implements SimProtocols.Listener {
      * @param staticContacts whether contacts include nodes that are down, as a static list does and DNS does not
      */
     Deployment(long seed, boolean handlers, boolean staticContacts) {
-        this.cluster = SimCluster.of(NAMES).seed(seed).fullStack(SimSettings.DEFAULT);
+        this.cluster = SimCluster.of(NAMES).seed(seed).icmp(seed % 3 != 0).fullStack(SimSettings.DEFAULT);
         this.protocols = cluster.protocols();
         this.checker = new DeploymentChecker(cluster, record, nodes);
         this.handlers = handlers;

@@ -39,6 +39,7 @@ final class ReminderScenario {
         this.seed = seed;
         random = new SplittableRandom(seed);
         cluster = SimCluster.of(NODES)
+                .icmp(seed % 3 != 0)
                 .seed(seed)
                 .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())

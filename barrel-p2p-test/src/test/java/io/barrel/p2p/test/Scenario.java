@@ -27,6 +27,7 @@ class Scenario {
         size = random.nextInt(5, 13);
         int slowest = new int[] {3, 20, 300}[random.nextInt(3)];
         cluster = settings.apply(SimCluster.of(size)
+                .icmp(seed % 3 != 0)
                 .seed(seed)
                 .times(SimTimes.DEFAULT.withLatency(1, slowest))
                 .checking());

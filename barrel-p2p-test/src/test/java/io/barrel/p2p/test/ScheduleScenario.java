@@ -35,6 +35,7 @@ final class ScheduleScenario {
     private ScheduleScenario(long seed) {
         random = new SplittableRandom(seed);
         cluster = SimCluster.of(NODES)
+                .icmp(seed % 3 != 0)
                 .seed(seed)
                 .fullStack(SimSettings.DEFAULT)
                 .joinedThrough(first())

@@ -32,6 +32,7 @@ public final class SimCluster {
     private HyParViewConfig config = HyParViewConfig.DEFAULT;
     private SimTimes times = SimTimes.DEFAULT;
     private boolean checking;
+    private boolean icmp;
     private @Nullable SimSettings settings;
     private final List<Consumer<SimPaths>> pathChanges = new ArrayList<>();
     private @Nullable SimNetwork network;
@@ -116,6 +117,13 @@ public final class SimCluster {
         } else {
             change.accept(network.paths());
         }
+        return this;
+    }
+
+    /** Whether the host of a crashed node reports its port as closed. By default it is silent, as after a power failure. */
+    public SimCluster icmp(boolean on) {
+        requireNotStarted();
+        icmp = on;
         return this;
     }
 
@@ -393,6 +401,7 @@ public final class SimCluster {
     private SimNetwork network() {
         if (network == null) {
             SimNetwork running = new SimNetwork(size, seed, config, times, settings);
+            running.icmp(icmp);
             network = running;
             pathChanges.forEach(change -> change.accept(running.paths()));
             if (checking) {

@@ -19,6 +19,7 @@ final class SimLink {
     private long usedByDialler;
     private long usedByListener;
     private boolean cut;
+    private boolean portClosed;
     private boolean diallerMute;
     private boolean listenerMute;
     private int epoch;
@@ -76,6 +77,15 @@ final class SimLink {
     /** Nothing passes from now on; the ends will notice. */
     void cut() {
         cut = true;
+    }
+
+    /** The process at one end has ended, and its host says so. */
+    void closePort() {
+        portClosed = true;
+    }
+
+    boolean isPortClosed() {
+        return portClosed;
     }
 
     boolean isCut() {

@@ -9,12 +9,19 @@ import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The links of all nodes: how they are dialled, carry messages, are lost, become idle and end. The two ends notice a
  * loss at different times.
  */
 final class SimLinks {
+
+    /** From a keep-alive to a closed port until the link ends. */
+    private static final int CLOSED_PORT_MILLIS = 125;
+
+    /** The longest time between two keep-alives. */
+    private static final int KEEP_ALIVE_MILLIS = 750;
 
     private final SimNetwork network;
     private final SimPaths paths;
@@ -372,7 +379,9 @@ final class SimLinks {
         if (to == null) {
             network.after(dialTimeout(), () -> network.dispatch(node, ended));
         } else if (node.link(peer) != null) {
-            network.after(0, () -> network.dispatch(node, ended));
+            // A link that is cut does not answer a ping, and has ended by then.
+            boolean cut = Objects.requireNonNull(node.link(peer)).isCut();
+            network.after(cut ? times.detectionMax() : 0, () -> network.dispatch(node, ended));
         } else {
             dial(node, to, ended);
         }
@@ -404,6 +413,30 @@ final class SimLinks {
         for (SimNode end : List.of(link.dialler(), link.listener())) {
             network.after(detection(), () -> network.dispatch(end, () -> notice(link, end, Loss.FAILED)));
         }
+    }
+
+    /** One end has crashed, and its host reports the port as closed. The other end notices with its next keep-alive. */
+    void closePort(SimLink link, SimNode crashed) {
+        SimNode end = link.other(crashed);
+        link.closePort();
+        network.after(
+                network.between(0, KEEP_ALIVE_MILLIS), () -> network.dispatch(end, () -> ping(end, crashed.id())));
+    }
+
+    /** A node sends a keep-alive. Only a direct link to a neighbour probes the port when that is late. */
+    void ping(SimNode node, NodeId peer) {
+        SimLink link = node.link(peer);
+        if (link == null || !link.isPortClosed() || link.route(node) != null || !node.hasActive(peer)) {
+            return;
+        }
+        SimNode other = link.other(node);
+        network.after(
+                CLOSED_PORT_MILLIS,
+                () -> network.dispatch(node, () -> {
+                    if (!other.isUp() && paths.canConnect(node, other) && node.detach(link)) {
+                        network.portClosed(node, peer);
+                    }
+                }));
     }
 
     /** What one end sends is lost from now on. The other end notices the silence and closes the link. */

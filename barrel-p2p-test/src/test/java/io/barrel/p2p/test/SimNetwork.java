@@ -60,6 +60,7 @@ final class SimNetwork {
     private long skipped;
     private long handled;
     private int round;
+    private boolean icmp;
 
     /** Nodes run only HyParView if there are no settings for the other protocols. */
     SimNetwork(int size, long seed, HyParViewConfig config, SimTimes times, @Nullable SimSettings settings) {
@@ -86,6 +87,11 @@ final class SimNetwork {
         others.remove(node);
         Collections.shuffle(others, new Random(random.nextLong()));
         return others;
+    }
+
+    /** Whether the host of a crashed node reports its port as closed. */
+    void icmp(boolean on) {
+        icmp = on;
     }
 
     /** Called after each input of a node. */
@@ -222,6 +228,9 @@ final class SimNetwork {
         List<SimLink> ends = node.links();
         node.terminate();
         ends.forEach(links::lose);
+        if (icmp) {
+            ends.forEach(link -> links.closePort(link, node));
+        }
     }
 
     /** A node leaves. When enough others know of it, or a second later, it hands its entries over and ends normally. */
@@ -426,6 +435,10 @@ final class SimNetwork {
         input(node, new NodeInput.Relinked(to.id(), to.announcedIncarnation(), route(node, to), true));
     }
 
+    void portClosed(SimNode node, NodeId peer) {
+        input(node, new NodeInput.Unlinked(peer, Loss.FAILED, false, true));
+    }
+
     void restarted(SimNode node, SimNode to) {
         unlinked(node, to.id(), Loss.FAILED, true);
     }
@@ -436,7 +449,7 @@ final class SimNetwork {
 
     private void unlinked(SimNode node, NodeId peer, Loss loss, boolean restarted) {
         if (node.nodeMachine() != null) {
-            input(node, new NodeInput.Unlinked(peer, loss, restarted));
+            input(node, new NodeInput.Unlinked(peer, loss, restarted, false));
         } else {
             input(node, new MembershipInput.LinkLost(peer, loss));
         }

@@ -108,6 +108,8 @@ final class SimOutputs {
             count(emit.event());
         } else if (output instanceof RosterOutput.Probe probe) {
             links.probe(node, probe.peer().node(), probe.keepLink());
+        } else if (output instanceof RosterOutput.Ping ping) {
+            links.ping(node, ping.node());
         } else if (output instanceof NodeOutput.LeaveCompleted) {
             network.onLeaveAcknowledged(node);
         } else if (output instanceof MembershipOutput.SeekContact) {

@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.swim.RosterInput;
-import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +23,8 @@ final class LinkEventDispatcher {
     private final ReplicatedStates states;
     private final NodeExchange exchange;
 
-    /** The peer whose link is lost because it has restarted, while the overlay learns of that. */
-    private @Nullable NodeId restarting;
+    /** The link that has ended, while the overlay learns of that. */
+    private NodeInput.@Nullable Unlinked ending;
 
     /** For a node without links. */
     LinkEventDispatcher(
@@ -66,9 +65,9 @@ final class LinkEventDispatcher {
 
     /** If the peer has restarted, its former incarnation is gone, but the new one must not be suspected. */
     void onUnlinked(NodeInput.Unlinked unlinked) {
-        restarting = unlinked.restarted() ? unlinked.peer() : null;
+        ending = unlinked;
         overlay.handle(new MembershipInput.LinkLost(unlinked.peer(), unlinked.loss()));
-        restarting = null;
+        ending = null;
         context.steps.addLater(() -> exchange.onUnlinked(unlinked.peer()));
     }
 
@@ -86,13 +85,14 @@ final class LinkEventDispatcher {
 
     /** The overlay has lost a neighbour. */
     void onNeighborDown(PeerDown down) {
-        DownReason reason = down.node().equals(restarting) ? DownReason.DROPPED : down.reason();
+        NodeInput.Unlinked cause = ending != null && ending.peer().equals(down.node()) ? ending : null;
+        DownReason reason = cause != null && cause.restarted() ? DownReason.DROPPED : down.reason();
         if (reason != DownReason.SHUTDOWN) {
             // While a node leaves, it still forwards broadcasts to its former neighbours, until the leave protocol
             // ends.
             context.steps.add(() -> gossip.handle(new GossipInput.NeighborDown(down.node())));
         }
-        roster.enqueue(new RosterInput.NeighborDown(down.node(), reason));
+        roster.enqueue(new RosterInput.NeighborDown(down.node(), reason, cause != null && cause.portClosed()));
         states.enqueue(new ReplicaInput.NeighborDown(down.node()), context.now);
     }
 }

@@ -162,6 +162,11 @@ final class NodeExchange {
         relays.onConnectFailed(node, refused, detail, context.now);
     }
 
+    /** Fails the calls that wait for a link to a member that is dead now, instead of searching for a route to it. */
+    void onMemberDead(NodeId node) {
+        relays.abandon(node, "it is dead");
+    }
+
     void onTimer(RelayTimer timer) {
         relays.onTimer(timer, context.now);
     }

@@ -46,8 +46,10 @@ public sealed interface NodeInput extends ProtocolInput {
      * The last link to a peer ended.
      *
      * @param restarted whether the reason is that the peer came back with a newer incarnation
+     * @param portClosed whether the reason is that the peer's port is closed
      */
-    record Unlinked(NodeId peer, MembershipInput.Loss loss, boolean restarted) implements NodeInput {}
+    record Unlinked(NodeId peer, MembershipInput.Loss loss, boolean restarted, boolean portClosed)
+            implements NodeInput {}
 
     /**
      * A peer could not be linked.

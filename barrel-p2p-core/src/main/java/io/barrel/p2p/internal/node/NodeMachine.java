@@ -389,6 +389,8 @@ public final class NodeMachine {
         if (event instanceof MemberDown down && down.left()) {
             overlay.enqueue(new MembershipInput.Left(down.node()));
             steps.add(() -> leaveProtocol.proceed(context.now));
+        } else if (event instanceof MemberDown down) {
+            steps.add(() -> exchange.onMemberDead(down.node()));
         }
         NodeId member = event.subject();
         if (member != null) {

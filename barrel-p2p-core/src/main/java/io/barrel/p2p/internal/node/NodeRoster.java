@@ -78,7 +78,7 @@ final class NodeRoster {
     private void apply(RosterOutput output) {
         if (output instanceof RosterOutput.Broadcast broadcast) {
             publish.accept(ROSTER, RosterCodec.encode(broadcast.broadcast()));
-        } else if (output instanceof RosterOutput.Probe) {
+        } else if (output instanceof RosterOutput.Probe || output instanceof RosterOutput.Ping) {
             context.effects.emit(output);
         } else if (output instanceof RosterOutput.Refused refused) {
             context.effects.emit(new NodeOutput.Refused(refused.from(), refused.what(), refused.refusal()));

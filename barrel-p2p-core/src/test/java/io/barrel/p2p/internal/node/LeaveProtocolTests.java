@@ -176,7 +176,7 @@ class LeaveProtocolTests {
     void lostNeighbourIsNotWaitedFor() {
         start(1, "a");
         leave();
-        handle(new NodeInput.Unlinked(peer("a").node(), MembershipInput.Loss.PEER_STOPPED, false));
+        handle(new NodeInput.Unlinked(peer("a").node(), MembershipInput.Loss.PEER_STOPPED, false, false));
         pass(LeaveProtocol.WAVE_MILLIS);
         assertThat(dialled()).isEmpty();
         pass(LeaveProtocol.MIN_TIMEOUT_MILLIS);

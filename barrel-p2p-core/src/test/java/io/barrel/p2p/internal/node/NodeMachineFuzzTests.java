@@ -116,7 +116,10 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
             case 2 -> {
                 linked.remove(peer.node());
                 yield Optional.of(new NodeInput.Unlinked(
-                        peer.node(), random.any(List.of(MembershipInput.Loss.values())), random.nextInt(4) == 0));
+                        peer.node(),
+                        random.any(List.of(MembershipInput.Loss.values())),
+                        random.nextInt(4) == 0,
+                        random.nextBoolean()));
             }
             case 3 -> Optional.of(new NodeInput.ProbeEnded(peer.node(), random.nextBoolean()));
             case 4 ->

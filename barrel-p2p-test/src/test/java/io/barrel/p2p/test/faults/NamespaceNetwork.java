@@ -19,6 +19,9 @@ final class NamespaceNetwork implements AutoCloseable {
 
     private static final int MAX_HOSTS = 250;
 
+    /** The routing table by which the router takes a packet as its own. It has no open port. */
+    private static final int REJECT_TABLE = 7;
+
     private final String prefix = Namespaces.newPrefix();
     private final String router = prefix + "router";
     private final List<Host> hosts;
@@ -80,7 +83,8 @@ final class NamespaceNetwork implements AutoCloseable {
                             "link set eth0 up",
                             "route add default via " + gateway));
         }
-        String forward = "echo 1 > /proc/sys/net/ipv4/ip_forward";
+        // Without accept_local, a router that rejects packets in both directions takes their senders for forged.
+        String forward = "echo 1 > /proc/sys/net/ipv4/ip_forward && echo 1 > /proc/sys/net/ipv4/conf/all/accept_local";
         SystemCommand.Result forwarding =
                 SystemCommand.run("", List.of("ip", "netns", "exec", router, "sh", "-c", forward));
         if (forwarding.code() != 0) {
@@ -122,6 +126,38 @@ final class NamespaceNetwork implements AutoCloseable {
             }
         }
         drop(flows);
+    }
+
+    /** The router answers what {@code from} sends to {@code to} with ICMP "port unreachable", as a firewall's REJECT does. */
+    void rejectOneWay(int from, int to) {
+        String rule = " priority 200 " + flow(from, to) + " ipproto udp table " + REJECT_TABLE;
+        String address = host(to).address() + "/32 dev lo";
+        change(
+                router,
+                List.of(
+                        "route replace local default dev lo table " + REJECT_TABLE,
+                        "rule add" + rule,
+                        // The router answers only from an address that it has. Other packets to it are still forwarded.
+                        "address replace " + address,
+                        "route flush table local match " + address + " scope host"),
+                List.of("rule delete" + rule));
+    }
+
+    /** As {@link #rejectOneWay}, but for the packets from a node's own port: its links work, and its probes get forged refusals. */
+    void forgeRefusals(int from, int to) {
+        String rule = " priority 100 " + flow(from, to) + " ipproto udp sport " + NodeProcess.PORT + " table main";
+        change(router, List.of("rule add" + rule), List.of("rule delete" + rule));
+        rejectOneWay(from, to);
+    }
+
+    /** How many ICMP messages "destination unreachable" a host has received since the network was made. */
+    long refusals(int host) {
+        List<List<String>> icmp = SystemCommand.ip("netns", "exec", host(host).namespace(), "cat", "/proc/net/snmp")
+                .lines()
+                .filter(line -> line.startsWith("Icmp:"))
+                .map(line -> List.of(line.split(" ", -1)))
+                .toList();
+        return Long.parseLong(icmp.get(1).get(icmp.get(0).indexOf("InDestUnreachs")));
     }
 
     /** Pulls the host's cable: its interface loses the carrier. */

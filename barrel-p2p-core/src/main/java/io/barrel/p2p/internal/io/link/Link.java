@@ -102,6 +102,12 @@ public interface Link {
      */
     void close(CloseReason reason);
 
+    /** Closes at once and without a goodbye, because the peer is dead. {@link TransportListener#linkDown} follows. */
+    void abort(CloseReason reason);
+
+    /** Sends a keep-alive now. If the peer runs, its acknowledgement shows in {@link #silenceMillis}. */
+    void ping();
+
     /**
      * Asks the peer to confirm that it has handled every frame sent before.
      *

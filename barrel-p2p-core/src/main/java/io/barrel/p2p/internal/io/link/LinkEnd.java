@@ -14,6 +14,8 @@ public record LinkEnd(By by, CloseReason reason) {
         US,
         /** The peer sent a goodbye or closed the connection. */
         PEER,
+        /** The peer's host reports that its port is closed: the process has ended. */
+        HOST,
         /** Nobody: idle timeout, or a connection error. */
         LOST
     }
@@ -30,7 +32,7 @@ public record LinkEnd(By by, CloseReason reason) {
     /** Whether neither end meant to disconnect, so that another link may replace this one. */
     boolean isRecoverable() {
         return switch (by) {
-            case US -> false;
+            case US, HOST -> false;
             case LOST -> true;
             case PEER ->
                 switch (reason) {

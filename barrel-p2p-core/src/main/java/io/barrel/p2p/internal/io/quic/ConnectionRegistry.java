@@ -32,6 +32,7 @@ final class ConnectionRegistry {
     private @Nullable Authenticator authenticator;
     private @Nullable TransportListener listener;
     private final EventLoop eventLoop;
+    private final Loop loop;
     private final HandshakeLog handshakeLog;
     private final HandshakeReporter reports;
     private final Function<InetSocketAddress, Optional<Route>> routes;
@@ -76,6 +77,7 @@ final class ConnectionRegistry {
                 config.handshakeTimeout().toMillis(),
                 this::publishReport);
         this.eventLoop = eventLoop;
+        this.loop = loop;
         this.keepAlives =
                 new KeepAliveScheduler(loop, config.link().idleTimeout().toMillis() / IdleDetector.TICKS_PER_TIMEOUT);
     }
@@ -103,6 +105,10 @@ final class ConnectionRegistry {
 
     EventLoop eventLoop() {
         return eventLoop;
+    }
+
+    Loop loop() {
+        return loop;
     }
 
     /** Runs a task for one connection; see {@link LinkageGuard}. */

@@ -1,7 +1,10 @@
 package io.barrel.p2p.internal.io.quic;
 
+import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.internal.io.link.IdleDetector;
 import io.barrel.p2p.internal.io.link.LastReceived;
+import io.barrel.p2p.internal.io.link.LinkEnd;
 import io.barrel.p2p.internal.io.link.StallDetector;
 import io.barrel.p2p.transport.LinkStatistics;
 import io.barrel.p2p.wire.NodeId;
@@ -22,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Monitors a link: each quarter of the idle timeout it sends a keep-alive if nothing was received since the last
  * tick, and closes the link when nothing comes back. While frames are in flight it checks for stalls, on unwatched
- * links too. Also keeps the link's statistics.
+ * links too. Ends a watched link at once if the peer's port is closed. Also keeps the link's statistics.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class KeepAlive {
@@ -38,6 +41,7 @@ final class KeepAlive {
 
     private final LastReceived lastReceived = new LastReceived(now());
     private final StallDetector stallDetector;
+    private final ClosedPortDetector closedPort;
 
     private @Nullable IdleDetector idleDetector;
     private final Runnable check = this::tick;
@@ -66,15 +70,18 @@ final class KeepAlive {
         this.idleTimeout = idleTimeout;
         this.hasPending = hasPending;
         this.stallDetector = new StallDetector(idleTimeout.toMillis());
+        this.closedPort = new ClosedPortDetector(connection.connections().loop(), new PortOwner());
     }
 
     /** Starts or stops watching. */
     void watch(boolean on) {
         if (!on || connection.hasEnded()) {
             idleDetector = null;
+            closedPort.stop();
         } else if (idleDetector == null) {
             idleDetector = new IdleDetector(idleTimeout.toMillis(), now(), sample());
-            sendDatagram(LinkDatagram.KEEP_ALIVE, 0);
+            closedPort.start();
+            ping();
             cancel();
             schedule();
         }
@@ -82,6 +89,7 @@ final class KeepAlive {
 
     void close() {
         idleDetector = null;
+        closedPort.stop();
         cancel();
         QuicConnectionStats last = channel.collectStats().getNow();
         if (last != null) {
@@ -122,9 +130,10 @@ final class KeepAlive {
             return;
         }
         if (shouldProbe) {
+            closedPort.onSending();
             probe(0);
         } else if (idleDetector != null && idleDetector.isSilent()) {
-            sendDatagram(LinkDatagram.KEEP_ALIVE, 0);
+            ping();
         }
         if (idleDetector == null && !stallDetector.isActive()) {
             cancel();
@@ -179,8 +188,9 @@ final class KeepAlive {
         }
     }
 
-    /** Lets the peer know where packets come from now, even if nothing else is to be sent. */
+    /** Sends a keep-alive, which the peer acknowledges, and which shows it where packets come from now. */
     void ping() {
+        closedPort.onSending();
         sendDatagram(LinkDatagram.KEEP_ALIVE, 0);
     }
 
@@ -229,6 +239,7 @@ final class KeepAlive {
     void onFrameSent() {
         framesSent++;
         stallDetector.onFrameSent();
+        closedPort.onSending();
         schedule();
     }
 
@@ -262,7 +273,7 @@ final class KeepAlive {
         return snapshot();
     }
 
-    private void sampleIfOpen() {
+    void sampleIfOpen() {
         if (!connection.hasEnded()) {
             sample();
         }
@@ -270,5 +281,35 @@ final class KeepAlive {
 
     private LinkStatistics snapshot() {
         return new LinkStatistics(since, rttNanos, bytesSent, bytesReceived, framesSent, framesReceived);
+    }
+
+    /** Connects the detector of a closed port with this link. */
+    private final class PortOwner implements ClosedPortDetector.Owner {
+
+        @Override
+        public long packetsReceived() {
+            return connection.hasEnded() ? 0 : sample();
+        }
+
+        @Override
+        public long rttNanos() {
+            return rttNanos;
+        }
+
+        @Override
+        public void sendKeepAlive() {
+            sendDatagram(LinkDatagram.KEEP_ALIVE, 0);
+        }
+
+        @Override
+        public ClosedPortDetector.@Nullable Probe openProbe() {
+            return connection.openProbe();
+        }
+
+        @Override
+        public void onPortClosed() {
+            connection.end(
+                    new LinkEnd(LinkEnd.By.HOST, CloseReason.NONE), CloseReason.NONE, "the peer's port is closed");
+        }
     }
 }

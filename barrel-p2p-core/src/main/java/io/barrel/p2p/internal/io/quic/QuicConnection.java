@@ -137,6 +137,21 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         return new PeerAddress(host, address.port());
     }
 
+    /**
+     * Opens a probe of the port on which the peer listens; null if packets do not go there directly. Another port than the advertised
+     * one belongs to a NAT, which may close it while the peer runs.
+     */
+    @Nullable
+    PortProbe openProbe() {
+        boolean listens =
+                dial != null || (link != null && link.session().address().port() == remote.getPort());
+        if (!listens || observedAddress() == null) {
+            return null;
+        }
+        return PortProbe.open(
+                ((InetSocketAddress) connections.sockets().primary().localAddress()).getAddress(), remote);
+    }
+
     /** Its route over other nodes, if it is relayed. */
     Optional<Route> route() {
         return connections.route(remote);

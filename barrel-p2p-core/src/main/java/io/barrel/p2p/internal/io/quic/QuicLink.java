@@ -243,6 +243,20 @@ final class QuicLink implements Link, FrameReader.Receiver {
     }
 
     @Override
+    public void abort(CloseReason reason) {
+        connection.close(reason, "the peer does not answer");
+    }
+
+    @Override
+    public void ping() {
+        if (!connection.hasEnded()) {
+            // Counts the packets so far, so that the acknowledgement is not dated earlier.
+            keepAlive.sampleIfOpen();
+            keepAlive.ping();
+        }
+    }
+
+    @Override
     public void confirm(Runnable confirmed) {
         if (state == State.UP) {
             confirmations.put(++lastConfirm, confirmed);

@@ -150,6 +150,13 @@ public final class RelayManager {
         }
     }
 
+    /** Ends the attempt to link to a node, if there is one, as {@link RelayOutput.Unreachable}. */
+    public void abandon(NodeId node, String detail) {
+        if (attempts.containsKey(node)) {
+            fail(node, detail);
+        }
+    }
+
     private void fail(NodeId node, String detail) {
         attempts.remove(node);
         effects.emit(new RelayOutput.Unreachable(node, detail));

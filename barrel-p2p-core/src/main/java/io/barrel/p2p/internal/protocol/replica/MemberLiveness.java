@@ -7,8 +7,14 @@ package io.barrel.p2p.internal.protocol.replica;
  * @param present whether it is alive or only suspected
  * @param suspected whether another node could not reach it and it has not refuted the suspicion yet
  * @param left whether it has left the cluster gracefully
+ * @param ended whether it is dead and its port is closed, so that its process has ended unless a firewall rejects packets to it
  */
-public record MemberLiveness(long incarnation, boolean present, boolean suspected, boolean left) {
+public record MemberLiveness(long incarnation, boolean present, boolean suspected, boolean left, boolean ended) {
+
+    /** A member that is not known to have ended. */
+    public MemberLiveness(long incarnation, boolean present, boolean suspected, boolean left) {
+        this(incarnation, present, suspected, left, false);
+    }
 
     /** A member that has not left. */
     public MemberLiveness(long incarnation, boolean present, boolean suspected) {

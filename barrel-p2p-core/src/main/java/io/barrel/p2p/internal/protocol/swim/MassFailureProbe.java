@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.swim;
 
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.ArrayDeque;
@@ -10,9 +11,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Probes other members when this node loses several neighbours at once (docs/protocol.md, section 8.4). Others may
- * have failed too, without a neighbour that could detect it, and this node may have missed which nodes left. It probes
- * members until some have responded, and two more for each that did not.
+ * Probes other members when this node loses several neighbours at once, or its last one (docs/protocol.md, section 8.4). Others
+ * may have failed too, without a neighbour that could detect it, and this node may have missed which nodes left. In a small
+ * cluster it probes all members at once. In a large one it probes until some have responded, and two more for each that did not.
  */
 final class MassFailureProbe {
 
@@ -20,6 +21,9 @@ final class MassFailureProbe {
     static final int LOSS_THRESHOLD = 2;
 
     static final long LOSS_WINDOW_MILLIS = 2_000;
+
+    /** With up to so many members alive, all are probed. */
+    static final int SMALL_CLUSTER = 32;
 
     /** How many members must respond. */
     static final int REQUIRED_RESPONSES = 3;
@@ -39,25 +43,28 @@ final class MassFailureProbe {
     private final RosterContext context;
     private final MemberViewUpdater members;
     private final Prober prober;
+    private final Predicate<NodeId> isNeighbor;
     private final Deque<Long> losses = new ArrayDeque<>();
     private final Set<NodeId> dialled = new HashSet<>();
     private final Set<NodeId> pending = new HashSet<>();
     private long startedAt = -MIN_INTERVAL_MILLIS;
     private boolean due;
+    private boolean small;
     private int waveSize;
     private int responses;
 
-    MassFailureProbe(RosterContext context, MemberViewUpdater members, Prober prober) {
+    MassFailureProbe(RosterContext context, MemberViewUpdater members, Prober prober, Predicate<NodeId> isNeighbor) {
         this.context = context;
         this.members = members;
         this.prober = prober;
+        this.isNeighbor = isNeighbor;
     }
 
     /** A neighbour left or failed. */
-    void onNeighborLost(long now) {
+    void onNeighborLost(boolean last, long now) {
         losses.add(now);
         losses.removeIf(lostAt -> now - lostAt > LOSS_WINDOW_MILLIS);
-        if (losses.size() >= LOSS_THRESHOLD && !due) {
+        if ((last || losses.size() >= LOSS_THRESHOLD) && !due) {
             due = true;
             schedule(Math.max(0, startedAt + MIN_INTERVAL_MILLIS - now));
         }
@@ -86,13 +93,14 @@ final class MassFailureProbe {
         losses.clear();
         dialled.clear();
         pending.clear();
-        waveSize = FIRST_WAVE;
+        small = context.view().count(MemberStatus.ALIVE) <= SMALL_CLUSTER;
+        waveSize = small ? SMALL_CLUSTER : FIRST_WAVE;
         responses = 0;
     }
 
     private void dial(int max) {
-        Predicate<NodeId> excluded =
-                node -> dialled.contains(node) || context.links().isLinked(node);
+        Predicate<NodeId> excluded = node -> dialled.contains(node)
+                || (small ? isNeighbor.test(node) : context.links().isLinked(node));
         for (Peer peer : members.randomAlive(context.random(), Math.min(max, MAX_PROBES - dialled.size()), excluded)) {
             dialled.add(peer.node());
             if (prober.dial(peer.node(), SuspicionReason.PROBE_FAILED, true)) {
@@ -101,7 +109,7 @@ final class MassFailureProbe {
         }
     }
 
-    /** A probe ended. Returns whether it belongs to this series. */
+    /** A probe ended. Returns whether it belongs to this series, and is not just one more response in a small cluster. */
     boolean onProbeEnded(NodeId node, boolean reached) {
         if (!pending.remove(node)) {
             return false;
@@ -111,7 +119,7 @@ final class MassFailureProbe {
         } else {
             dial(2);
         }
-        return true;
+        return !small || responses <= FIRST_WAVE;
     }
 
     void stop() {

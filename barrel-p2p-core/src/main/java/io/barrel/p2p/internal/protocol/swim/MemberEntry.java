@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param accuser the node that could not reach it
  * @param reason how the accuser noticed that
  * @param version of its software; null if it is not known
+ * @param portClosed whether the accuser found its port closed; of a dead member: whether enough accusers did
  */
 record MemberEntry(
         NodeId node,
@@ -34,7 +35,8 @@ record MemberEntry(
         long since,
         @Nullable NodeId accuser,
         @Nullable SuspicionReason reason,
-        @Nullable String version) {
+        @Nullable String version,
+        boolean portClosed) {
 
     static final long MAX_REFUTATION = (1L << 32) - 1;
 
@@ -42,10 +44,40 @@ record MemberEntry(
         metadata = Map.copyOf(metadata);
     }
 
+    /** A member whose port is not known to be closed. */
+    MemberEntry(
+            NodeId node,
+            long incarnation,
+            long refutation,
+            MemberStatus status,
+            PeerAddress address,
+            Map<String, String> metadata,
+            long since,
+            @Nullable NodeId accuser,
+            @Nullable SuspicionReason reason,
+            @Nullable String version) {
+        this(node, incarnation, refutation, status, address, metadata, since, accuser, reason, version, false);
+    }
+
     /** The same member, incarnation and refutation with another status. */
     MemberEntry with(MemberStatus newStatus, long now, @Nullable NodeId by, @Nullable SuspicionReason newReason) {
         return new MemberEntry(
-                node, incarnation, refutation, newStatus, address, metadata, now, by, newReason, version);
+                node,
+                incarnation,
+                refutation,
+                newStatus,
+                address,
+                metadata,
+                now,
+                by,
+                newReason,
+                version,
+                portClosed && by != null);
+    }
+
+    MemberEntry withPortClosed(boolean closed) {
+        return new MemberEntry(
+                node, incarnation, refutation, status, address, metadata, since, accuser, reason, version, closed);
     }
 
     /** A copy with another time. */

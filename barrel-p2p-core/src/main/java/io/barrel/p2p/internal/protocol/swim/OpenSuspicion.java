@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.protocol.swim;
 
 import io.barrel.p2p.roster.Suspicion;
 import io.barrel.p2p.wire.NodeId;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,11 @@ final class OpenSuspicion {
     private final @Nullable MemberEntry before;
     private final long since;
     private final Set<NodeId> accusers = new LinkedHashSet<>();
+    /** The accusers that found its port closed. */
+    private final Set<NodeId> witnesses = new HashSet<>();
+
+    private long witnessedAt;
+    private boolean vouchedFor;
     private long extension;
     private long shortenedAt;
     private boolean waitedForOthers;
@@ -45,18 +51,39 @@ final class OpenSuspicion {
         return suspect.incarnation() == incarnation && suspect.refutation() == refutation;
     }
 
-    /** Whether the accuser is new. If a vouch has ended its suspicion, it may accuse again. */
-    boolean accuse(NodeId accuser, long now) {
+    /** Whether the accusation is new. If a vouch has ended its suspicion, an accuser may accuse again. */
+    boolean accuse(NodeId accuser, boolean portClosed, long now) {
         boolean fresh = accusers.add(accuser);
         if (fresh && accusers.size() <= SuspicionTimeouts.MAX_CONFIRMATIONS) {
             shortenedAt = now;
         }
-        return fresh;
+        boolean freshWitness = portClosed && witnesses.add(accuser);
+        if (freshWitness && witnesses.size() == SuspicionTimeouts.CLOSED_PORT_ACCUSERS) {
+            witnessedAt = now;
+        }
+        return fresh || freshWitness;
+    }
+
+    /** Whether that accuser found its port closed. */
+    boolean foundPortClosed(NodeId accuser) {
+        return witnesses.contains(accuser);
+    }
+
+    /** Whether enough accusers found its port closed, and no node has vouched for it. */
+    boolean isPortClosed() {
+        return !vouchedFor && witnesses.size() >= SuspicionTimeouts.CLOSED_PORT_ACCUSERS;
+    }
+
+    /** Since when {@link #isPortClosed} is true, not counting pauses of this process. */
+    long portClosedSince() {
+        return witnessedAt + extension;
     }
 
     /** Ends the suspicion of one accuser. */
     void vouch(NodeId accuser) {
         accusers.remove(accuser);
+        witnesses.remove(accuser);
+        vouchedFor = true;
     }
 
     Set<NodeId> accusers() {

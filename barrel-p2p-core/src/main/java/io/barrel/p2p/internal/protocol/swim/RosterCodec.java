@@ -54,7 +54,8 @@ public final class RosterCodec {
                         .setHost(member.address().host())
                         .setPort(member.address().port()))
                 .setSince(member.since())
-                .setReason(reason(member.reason()));
+                .setReason(reason(member.reason()))
+                .setPortClosed(member.portClosed());
         // Sorted, because equal members must have equal bytes.
         member.metadata().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -124,7 +125,8 @@ public final class RosterCodec {
                 value.getSince(),
                 accuser,
                 accused ? reason(value.getReason()) : null,
-                value.getVersion().isEmpty() ? null : value.getVersion());
+                value.getVersion().isEmpty() ? null : value.getVersion(),
+                accused && value.getPortClosed());
     }
 
     private static RosterProto.MemberValue parse(ByteString bytes) {

@@ -23,8 +23,12 @@ public sealed interface RosterInput {
     /** A peer entered the active view. */
     record NeighborUp(NodeId peer) implements RosterInput {}
 
-    /** A peer left the active view. */
-    record NeighborDown(NodeId peer, DownReason reason) implements RosterInput {}
+    /**
+     * A peer left the active view.
+     *
+     * @param portClosed whether its link ended because its host reports its port as closed
+     */
+    record NeighborDown(NodeId peer, DownReason reason, boolean portClosed) implements RosterInput {}
 
     /** A link to a peer is up, a new one or a replacement: the peer is alive with this incarnation. */
     record Linked(NodeId peer, long incarnation) implements RosterInput {}

@@ -10,4 +10,9 @@ public interface RosterLinks {
 
     /** Whether authenticated traffic of a node arrived within the last {@code millis}. */
     boolean receivedWithin(NodeId node, long millis);
+
+    /** The round-trip time to a node; 0 if it is not linked, or not measured. */
+    default long rttNanos(NodeId node) {
+        return 0;
+    }
 }

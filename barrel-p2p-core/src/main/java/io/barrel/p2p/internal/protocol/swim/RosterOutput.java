@@ -21,6 +21,9 @@ public sealed interface RosterOutput extends ProtocolOutput {
      */
     record Probe(Peer peer, boolean keepLink) implements RosterOutput {}
 
+    /** Send a keep-alive over the link to a member, to find out now whether it still answers. */
+    record Ping(NodeId node) implements RosterOutput {}
+
     /** A member was reached, and may become a neighbour. */
     record MemberReached(Peer peer) implements RosterOutput {}
 

@@ -85,9 +85,9 @@ public final class RosterReplica {
         this.store = new MemberStore(context, replica, this::onChanged);
         this.members = new MemberViewUpdater(self.node(), context.view(), effects::emit);
         this.local = new LocalMembership(self, context, store, () -> !neighbors.isEmpty());
-        this.suspicionProtocol = new SuspicionProtocol(context, store, members, local::isIsolated);
+        this.suspicionProtocol = new SuspicionProtocol(context, store, members, local::isIsolated, this::maxRttNanos);
         this.prober = new Prober(context, this::present);
-        this.massFailureProbe = new MassFailureProbe(context, members, prober);
+        this.massFailureProbe = new MassFailureProbe(context, members, prober, neighbors::contains);
         this.localHealth = new LocalHealthMonitor(2 * idleMillis);
         this.retractWindowMillis = 2 * idleMillis;
     }
@@ -148,7 +148,7 @@ public final class RosterReplica {
         } else if (input instanceof RosterInput.NeighborUp up) {
             onNeighborUp(up.peer());
         } else if (input instanceof RosterInput.NeighborDown down) {
-            onNeighborDown(down.peer(), down.reason());
+            onNeighborDown(down.peer(), down.reason(), down.portClosed());
         } else if (input instanceof RosterInput.Linked linked) {
             onLinked(linked.peer(), linked.incarnation());
         } else if (input instanceof RosterInput.ProbeEnded ended) {
@@ -241,21 +241,25 @@ public final class RosterReplica {
         members.presumedDead().forEach(node -> prober.enqueue(node, SuspicionReason.LINK_LOST));
     }
 
-    private void onNeighborDown(NodeId peer, DownReason reason) {
+    private long maxRttNanos() {
+        return neighbors.stream().mapToLong(context.links()::rttNanos).max().orElse(0);
+    }
+
+    private void onNeighborDown(NodeId peer, DownReason reason, boolean portClosed) {
         neighbors.remove(peer);
         store.handle(new ReplicaInput.NeighborDown(peer), now);
         if (!local.isJoined()) {
             return;
         }
         if (reason == DownReason.NODEDOWN && !context.links().isLinked(peer) && !isFormerIncarnation(peer)) {
-            if (localHealth.isHeldOff(now)) {
+            if (localHealth.isHeldOff(now) && !portClosed) {
                 prober.enqueue(peer, SuspicionReason.LINK_LOST);
             } else {
-                suspicionProtocol.accuse(peer, SuspicionReason.LINK_LOST, now);
+                suspicionProtocol.accuse(peer, SuspicionReason.LINK_LOST, portClosed, now);
             }
         }
         if (reason == DownReason.NODEDOWN || reason == DownReason.GRACEFUL) {
-            massFailureProbe.onNeighborLost(now);
+            massFailureProbe.onNeighborLost(neighbors.isEmpty(), now);
         }
         if (neighbors.isEmpty()) {
             local.onLastNeighborLost();
@@ -298,7 +302,7 @@ public final class RosterReplica {
             // The dial may have failed because this process was paused.
             prober.enqueue(node, probe.reason());
         } else {
-            suspicionProtocol.accuse(node, probe.reason(), now);
+            suspicionProtocol.accuse(node, probe.reason(), false, now);
         }
     }
 

@@ -67,7 +67,7 @@ final class RosterView implements Roster {
         return members.get(node);
     }
 
-    /** The liveness in the version of a member's entry; null if there is none. Not decoded: this is called often. */
+    /** The liveness in the version of a member's entry; null if there is none. Only a dead one is decoded: this is called often. */
     @Nullable
     MemberLiveness liveness(NodeId node) {
         ReplicaEntry entry = members.get(node);
@@ -79,7 +79,8 @@ final class RosterView implements Roster {
                 RosterCodec.incarnation(entry),
                 status.isPresent(),
                 status == MemberStatus.SUSPECT,
-                status == MemberStatus.LEFT);
+                status == MemberStatus.LEFT,
+                status == MemberStatus.DEAD && RosterCodec.decode(entry).portClosed());
     }
 
     /** Updates a member; null to remove it. */

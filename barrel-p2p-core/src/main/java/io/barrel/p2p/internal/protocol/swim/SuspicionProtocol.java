@@ -5,6 +5,7 @@ import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Suspicion;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The suspicion mechanism of SWIM, from the accusation to the declaration of death: what this node broadcasts about
@@ -23,13 +24,19 @@ final class SuspicionProtocol {
      * Creates it without suspicions.
      *
      * @param isolated whether broadcasts reach no other node: this node has no neighbour, or has left
+     * @param maxRttNanos the round-trip time of the slowest neighbour
      */
-    SuspicionProtocol(RosterContext context, MemberStore store, MemberViewUpdater members, BooleanSupplier isolated) {
+    SuspicionProtocol(
+            RosterContext context,
+            MemberStore store,
+            MemberViewUpdater members,
+            BooleanSupplier isolated,
+            LongSupplier maxRttNanos) {
         this.context = context;
         this.store = store;
         this.members = members;
         this.isolated = isolated;
-        this.suspicions = new SuspicionTable(context, this::declareDead, this::withdraw);
+        this.suspicions = new SuspicionTable(context, maxRttNanos, this::declareDead, this::withdraw);
     }
 
     /** This process was paused, so refutations and vouches may be waiting to be read. */
@@ -37,15 +44,16 @@ final class SuspicionProtocol {
         suspicions.extend(millis);
     }
 
-    /** This node cannot reach a member. */
-    void accuse(NodeId node, SuspicionReason reason, long now) {
+    /** This node cannot reach a member; {@code portClosed} if its host says that its port is closed. */
+    void accuse(NodeId node, SuspicionReason reason, boolean portClosed, long now) {
         MemberEntry held = store.member(node);
         if (held == null || held.status() == MemberStatus.DEAD || held.status() == MemberStatus.LEFT) {
             // Known to be gone: nothing else is to be presumed of it.
             members.clearOverride(node, store.entryOf(node));
             return;
         }
-        MemberEntry accusation = held.with(MemberStatus.SUSPECT, context.wallMillis(), context.self(), reason);
+        MemberEntry accusation = held.with(MemberStatus.SUSPECT, context.wallMillis(), context.self(), reason)
+                .withPortClosed(portClosed);
         if (isolated.getAsBoolean()) {
             suspectLocally(accusation);
         } else if (suspicions.accuse(accusation, held, now)) {
@@ -78,7 +86,7 @@ final class SuspicionProtocol {
 
     /** A link to a member is up: if this node accused it, it withdraws the accusation. */
     void onLinked(NodeId peer, long incarnation, long now) {
-        RosterBroadcast.Vouch withdrawal = suspicions.onAlive(peer, incarnation);
+        RosterBroadcast.Vouch withdrawal = suspicions.onAlive(peer, incarnation, now);
         if (withdrawal != null) {
             vouch(withdrawal, now);
         }
@@ -86,7 +94,7 @@ final class SuspicionProtocol {
 
     /** Time to vouch for a suspect, if that is still necessary. */
     void onVouchTimer(RosterTimer.Vouch timer, long now) {
-        RosterBroadcast.Vouch vouch = suspicions.dueVouch(timer);
+        RosterBroadcast.Vouch vouch = suspicions.dueVouch(timer, now);
         if (vouch != null) {
             vouch(vouch, now);
         }
@@ -121,7 +129,10 @@ final class SuspicionProtocol {
             // equal entries.
             MemberEntry held = store.member(suspect.node());
             MemberEntry shared = held != null && held.status() == MemberStatus.SUSPECT ? held : suspect;
-            store.putLocal(shared.with(MemberStatus.DEAD, shared.since(), shared.accuser(), shared.reason()), now);
+            store.putLocal(
+                    shared.with(MemberStatus.DEAD, shared.since(), shared.accuser(), shared.reason())
+                            .withPortClosed(suspect.portClosed()),
+                    now);
         }
     }
 
@@ -151,9 +162,14 @@ final class SuspicionProtocol {
 
     private void suspectLocally(MemberEntry suspect) {
         members.setOverride(suspect);
+        // If this node is the only one alive, there is no other that could confirm a closed port, or still hear the
+        // member.
+        boolean ended = suspect.portClosed() && context.view().count(MemberStatus.ALIVE) <= 1;
         context.schedule(
                 new RosterTimer.Suspicion(suspect.node()),
-                context.config().suspicionTimeout().toMillis());
+                ended
+                        ? suspicions.closedPortMillis()
+                        : context.config().suspicionTimeout().toMillis());
     }
 
     /** A member that was presumed dead was reached. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The open suspicions: their accusers, their timeouts, and the vouches against them. */
@@ -21,6 +22,7 @@ final class SuspicionTable {
     private final RosterContext context;
     private final SuspicionTimeouts timeouts;
     private final VouchTracker vouchTracker;
+    private final LongSupplier maxRttNanos;
     /** Bounded by the number of members. None is removed early, because it would then never be decided. */
     private final Map<NodeId, OpenSuspicion> open = new LinkedHashMap<>();
 
@@ -32,10 +34,15 @@ final class SuspicionTable {
     private final DeathListener deathListener;
     private final Consumer<OpenSuspicion> withdrawn;
 
-    SuspicionTable(RosterContext context, DeathListener deathListener, Consumer<OpenSuspicion> withdrawn) {
+    SuspicionTable(
+            RosterContext context,
+            LongSupplier maxRttNanos,
+            DeathListener deathListener,
+            Consumer<OpenSuspicion> withdrawn) {
         this.context = context;
         this.timeouts = new SuspicionTimeouts(context.config());
         this.vouchTracker = new VouchTracker(context);
+        this.maxRttNanos = maxRttNanos;
         this.deathListener = deathListener;
         this.withdrawn = withdrawn;
     }
@@ -50,10 +57,10 @@ final class SuspicionTable {
         OpenSuspicion suspicion = begin(accusation, before, now);
         NodeId accuser = accusation.requireAccuser();
         boolean hasCapacity = suspicion.accusers().size() < MAX_ACCUSERS || accuser.equals(context.self());
-        if (!hasCapacity || !suspicion.accuse(accuser, now)) {
+        if (!hasCapacity || !suspicion.accuse(accuser, accusation.portClosed(), now)) {
             return false;
         }
-        vouchTracker.onAccused(suspicion, accuser);
+        vouchTracker.onAccused(suspicion, accuser, now);
         schedule(suspicion, now);
         return true;
     }
@@ -98,9 +105,16 @@ final class SuspicionTable {
      */
     private long deadline(OpenSuspicion suspicion) {
         long timeout = timeouts.of(suspicion.accusers().size());
-        return suspicion.accusers().contains(context.self())
-                ? suspicion.deadline(timeout, timeouts.minMillis())
-                : suspicion.deadline(2 * timeout, 2 * timeouts.minMillis());
+        int factor = suspicion.accusers().contains(context.self()) ? 1 : 2;
+        long deadline = suspicion.deadline(factor * timeout, factor * timeouts.minMillis());
+        return suspicion.isPortClosed()
+                ? Math.min(deadline, suspicion.portClosedSince() + factor * closedPortMillis())
+                : deadline;
+    }
+
+    /** How long the suspicion of a member lasts whose port is closed. */
+    long closedPortMillis() {
+        return timeouts.ofClosedPort(maxRttNanos.getAsLong());
     }
 
     /** Decides a suspicion if its time is up; false if there is none. */
@@ -112,11 +126,14 @@ final class SuspicionTable {
         boolean accuser = suspicion.accusers().contains(context.self());
         if (now < deadline(suspicion)) {
             schedule(suspicion, now);
-        } else if (accuser && !suspicion.isFirstAccuser(context.self()) && suspicion.tryDefer()) {
+        } else if (accuser
+                && !suspicion.isPortClosed()
+                && !suspicion.isFirstAccuser(context.self())
+                && suspicion.tryDefer()) {
             context.schedule(
                     new RosterTimer.Suspicion(node), 1 + context.random().nextInt(DECISION_JITTER));
         } else {
-            deathListener.onDead(suspicion.suspect(), accuser, now);
+            deathListener.onDead(suspicion.suspect().withPortClosed(suspicion.isPortClosed()), accuser, now);
         }
         return true;
     }
@@ -141,22 +158,20 @@ final class SuspicionTable {
     }
 
     /** Time to vouch for a suspect. Returns null if that is not necessary any more. */
-    RosterBroadcast.@Nullable Vouch dueVouch(RosterTimer.Vouch timer) {
-        vouchTracker.onTimer(timer);
-        OpenSuspicion suspicion = open.get(timer.node());
-        return suspicion == null ? null : vouchTracker.due(suspicion, timer.accuser());
+    RosterBroadcast.@Nullable Vouch dueVouch(RosterTimer.Vouch timer, long now) {
+        return vouchTracker.onTimer(timer, open.get(timer.node()), now);
     }
 
     /**
      * A member has proved that it is alive. This node will vouch for it if others accuse it. If this node accuses it
      * itself, returns the vouch that withdraws its accusation.
      */
-    RosterBroadcast.@Nullable Vouch onAlive(NodeId node, long incarnation) {
+    RosterBroadcast.@Nullable Vouch onAlive(NodeId node, long incarnation, long now) {
         OpenSuspicion suspicion = open.get(node);
         if (suspicion == null || suspicion.suspect().incarnation() != incarnation) {
             return null;
         }
-        vouchTracker.expedite(suspicion);
+        vouchTracker.expedite(suspicion, now);
         if (!suspicion.accusers().contains(context.self())) {
             return null;
         }
@@ -186,9 +201,11 @@ final class SuspicionTable {
      */
     boolean isOldEnoughToConfirm(MemberEntry dead, long now) {
         OpenSuspicion suspicion = open.get(dead.node());
-        return suspicion != null
-                && suspicion.isOf(dead.incarnation(), dead.refutation())
-                && now - suspicion.since() >= timeouts.minMillis() / 2;
+        if (suspicion == null || !suspicion.isOf(dead.incarnation(), dead.refutation())) {
+            return false;
+        }
+        return now - suspicion.since() >= timeouts.minMillis() / 2
+                || (suspicion.isPortClosed() && now - suspicion.portClosedSince() >= closedPortMillis() / 2);
     }
 
     /** Suspicions that only this node has raised, since a point in time. */

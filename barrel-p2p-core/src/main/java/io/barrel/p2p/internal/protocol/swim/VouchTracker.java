@@ -3,11 +3,11 @@ package io.barrel.p2p.internal.protocol.swim;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +26,9 @@ final class VouchTracker {
     /** A node with a new link to the suspect waits for less than this. */
     static final int EXPEDITED_DELAY_MILLIS = 100;
 
+    /** How often a node checks for traffic from a member whose port is said to be closed, in milliseconds. */
+    static final int CLOSED_PORT_CHECK_MILLIS = 50;
+
     /** Max age of traffic from the suspect, in keep-alive periods: an idle neighbour sends in every second one. */
     private static final int KEEP_ALIVES = 3;
 
@@ -42,7 +45,10 @@ final class VouchTracker {
     static final int MAX_WAITING = 64;
 
     private final RosterContext context;
-    private final Set<RosterTimer.Vouch> waiting = new HashSet<>();
+
+    /** The scheduled vouches, and since when each waits. */
+    private final Map<RosterTimer.Vouch, Long> waiting = new HashMap<>();
+
     private final Map<NodeId, VouchCount> counted = new LinkedHashMap<>();
 
     private record VouchCount(long incarnation, long refutation, List<NodeId> vouchers) {
@@ -58,25 +64,38 @@ final class VouchTracker {
         this.context = context;
     }
 
-    /** A member was accused: schedules a vouch if there is recent traffic from it. */
-    void onAccused(OpenSuspicion suspicion, NodeId accuser) {
-        schedule(suspicion, accuser, REFUTE_GRACE_MILLIS + context.random().nextInt(JITTER_MILLIS));
+    /**
+     * A member was accused: schedules a vouch if there is recent traffic from it. If its port is said to be closed, that traffic may be
+     * from before its end. So this node pings it, and either hears it or finds the port closed, too.
+     */
+    void onAccused(OpenSuspicion suspicion, NodeId accuser, long now) {
+        NodeId node = suspicion.suspect().node();
+        if (!suspicion.foundPortClosed(accuser)) {
+            int delay = REFUTE_GRACE_MILLIS + context.random().nextInt(JITTER_MILLIS);
+            if (hasRecentTraffic(node)) {
+                schedule(new RosterTimer.Vouch(node, accuser), delay, now);
+            }
+        } else if (context.links().isLinked(node)) {
+            context.effects().emit(new RosterOutput.Ping(node));
+            schedule(new RosterTimer.Vouch(node, accuser), CLOSED_PORT_CHECK_MILLIS, now);
+        }
     }
 
     /** There is a new link to a suspect: it is alive, and may not know yet that it is suspected. */
-    void expedite(OpenSuspicion suspicion) {
-        suspicion
-                .accusers()
-                .forEach(
-                        accuser -> schedule(suspicion, accuser, context.random().nextInt(EXPEDITED_DELAY_MILLIS)));
+    void expedite(OpenSuspicion suspicion, long now) {
+        NodeId node = suspicion.suspect().node();
+        for (NodeId accuser : suspicion.accusers()) {
+            long delay = context.random().nextInt(EXPEDITED_DELAY_MILLIS);
+            if (hasRecentTraffic(node)) {
+                schedule(new RosterTimer.Vouch(node, accuser), delay, now);
+            }
+        }
     }
 
-    private void schedule(OpenSuspicion suspicion, NodeId accuser, long delay) {
-        NodeId node = suspicion.suspect().node();
-        RosterTimer.Vouch timer = new RosterTimer.Vouch(node, accuser);
-        boolean hasCapacity = waiting.contains(timer) || waiting.size() < MAX_WAITING;
-        if (!accuser.equals(context.self()) && hasCapacity && hasRecentTraffic(node)) {
-            waiting.add(timer);
+    private void schedule(RosterTimer.Vouch timer, long delay, long since) {
+        boolean hasCapacity = waiting.containsKey(timer) || waiting.size() < MAX_WAITING;
+        if (!timer.accuser().equals(context.self()) && hasCapacity) {
+            waiting.putIfAbsent(timer, since);
             context.schedule(timer, delay);
         }
     }
@@ -84,18 +103,26 @@ final class VouchTracker {
     /** It is no longer necessary to vouch against that accuser. */
     void cancel(NodeId node, NodeId accuser) {
         RosterTimer.Vouch timer = new RosterTimer.Vouch(node, accuser);
-        if (waiting.remove(timer)) {
+        if (waiting.remove(timer) != null) {
             context.cancel(timer);
         }
     }
 
-    void onTimer(RosterTimer.Vouch timer) {
-        waiting.remove(timer);
-    }
-
-    RosterBroadcast.@Nullable Vouch due(OpenSuspicion suspicion, NodeId accuser) {
+    /** Returns the vouch that is due; null if the accusation has ended, or the suspect is not heard. */
+    RosterBroadcast.@Nullable Vouch onTimer(RosterTimer.Vouch timer, @Nullable OpenSuspicion suspicion, long now) {
+        long since = Objects.requireNonNullElse(waiting.remove(timer), now);
+        NodeId accuser = timer.accuser();
+        if (suspicion == null || !suspicion.accusers().contains(accuser)) {
+            return null;
+        }
         MemberEntry suspect = suspicion.suspect();
-        boolean objects = suspicion.accusers().contains(accuser) && hasRecentTraffic(suspect.node());
+        boolean portClosed = suspicion.foundPortClosed(accuser);
+        boolean objects = portClosed
+                ? context.links().receivedWithin(suspect.node(), now - since)
+                : hasRecentTraffic(suspect.node());
+        if (portClosed && !objects && context.links().isLinked(suspect.node())) {
+            schedule(timer, CLOSED_PORT_CHECK_MILLIS, since);
+        }
         return objects
                 ? new RosterBroadcast.Vouch(suspect.node(), suspect.incarnation(), suspect.refutation(), accuser)
                 : null;

@@ -6,10 +6,12 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes active peers that left gracefully from those that failed. A peer can announce its leave on its link
- * or in the roster, and the roster can learn of it before or after the link closes. On the loop.
+ * Distinguishes active peers that are known to be gone from those that may be behind a network partition. A peer is known to be
+ * gone if its port is closed, or if it announced its leave: on its link or in the roster, which can learn of it before or after
+ * the link closes. On the loop.
  */
 final class DepartureTracker {
 
@@ -19,20 +21,29 @@ final class DepartureTracker {
     /** The peers that left the active view and were not replaced, oldest first. */
     private final Deque<Loss> losses = new ArrayDeque<>();
 
+    /** The peer whose link has just ended because its port is closed. */
+    private @Nullable NodeId closed;
+
     private static final class Loss {
 
         private final NodeId peer;
-        private boolean graceful;
+        private boolean gone;
 
-        Loss(NodeId peer, boolean graceful) {
+        Loss(NodeId peer, boolean gone) {
             this.peer = peer;
-            this.graceful = graceful;
+            this.gone = gone;
         }
+    }
+
+    /** The link to a peer has ended because its port is closed. If it was active, {@link #onPeerDown} follows. */
+    void onPortClosed(NodeId peer) {
+        closed = peer;
     }
 
     /** A peer has left the active view. */
     void onPeerDown(PeerDown down) {
-        losses.addLast(new Loss(down.node(), down.reason() == DownReason.GRACEFUL));
+        losses.addLast(new Loss(
+                down.node(), down.reason() == DownReason.GRACEFUL || down.node().equals(closed)));
         if (losses.size() > MAX_LOSSES) {
             losses.removeFirst();
         }
@@ -40,21 +51,24 @@ final class DepartureTracker {
 
     /** A peer has entered the active view. It takes its own former place, or else the one vacated last. */
     void onPeerUp(NodeId peer) {
+        if (peer.equals(closed)) {
+            closed = null;
+        }
         if (!losses.removeIf(loss -> loss.peer.equals(peer))) {
             losses.pollLast();
         }
     }
 
     /**
-     * Counts the peers that have left gracefully since the last failure.
+     * Counts the peers that are known to be gone, since the last one that fell silent.
      *
      * @param hasLeft whether the roster says that a member has left
      */
     int departed(Predicate<NodeId> hasLeft) {
         int departed = 0;
         for (Loss loss : losses) {
-            loss.graceful = loss.graceful || hasLeft.test(loss.peer);
-            departed = loss.graceful ? departed + 1 : 0;
+            loss.gone = loss.gone || hasLeft.test(loss.peer);
+            departed = loss.gone ? departed + 1 : 0;
         }
         return departed;
     }

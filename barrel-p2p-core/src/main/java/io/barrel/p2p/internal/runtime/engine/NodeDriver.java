@@ -167,7 +167,11 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
                 this::onContactsExhausted);
         this.timers = new NodeTimers(loop, this::onTimer);
         this.probes = new DialProber(
-                links, loop, watched::contains, (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
+                links,
+                loop,
+                context.config.link().idleTimeout(),
+                watched::contains,
+                (node, reached) -> feed(new NodeInput.ProbeEnded(node, reached)));
         this.relayed = new RelayedLinks(links);
         this.messages = new ApplicationMessages(
                 new MessagingDependencies(
@@ -191,6 +195,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         this.gc = new ChannelGc(
                 context.config.channelGc().sweepPeriod(),
                 context.config.channelGc().minAge(),
+                context.config.link().idleTimeout(),
                 links,
                 loop,
                 peer -> watched.contains(peer) || machine.isInUse(peer, loop.now()) || streams.uses(peer),
@@ -356,10 +361,14 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     @Override
     public void unlinked(NodeId peer, LinkEnd end, boolean refused) {
         contacts.onLinkLost(peer);
-        probes.onFailed(peer, refused);
+        probes.onUnlinked(peer, end, refused);
         boolean restarted = end.by() == LinkEnd.By.LOST && end.reason() == CloseReason.STALE_INCARNATION;
         Loss loss = refused ? Loss.REJECTED : LinkView.loss(end);
-        feed(new NodeInput.Unlinked(peer, restarted ? Loss.FAILED : loss, restarted));
+        boolean portClosed = end.by() == LinkEnd.By.HOST;
+        if (portClosed) {
+            publisher.onPortClosed(peer);
+        }
+        feed(new NodeInput.Unlinked(peer, restarted ? Loss.FAILED : loss, restarted, portClosed));
         streams.onUnlinked(peer);
     }
 
@@ -448,7 +457,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             publisher.add(emit.event());
             sync.onEvent(emit.event(), roster());
             if (emit.event() instanceof MemberDown down && !watched.contains(down.node())) {
-                gc.onMemberDead(down.node(), context.config.link().idleTimeout().toMillis());
+                gc.onMemberDown(down);
             }
         } else if (output instanceof StateOutput.Notify notify) {
             context.capabilities.onNotice(notify.notice());
@@ -469,6 +478,8 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             contacts.seekUnknownContact(output instanceof SyncOutput.TryContacts);
         } else if (output instanceof RosterOutput.Probe probe) {
             probes.probe(probe.peer(), probe.keepLink());
+        } else if (output instanceof RosterOutput.Ping ping) {
+            links.link(ping.node()).ifPresent(Link::ping);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
             incarnation = adopt.incarnation();
             localIncarnation.adopt(incarnation);

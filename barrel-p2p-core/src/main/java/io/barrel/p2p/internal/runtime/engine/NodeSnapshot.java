@@ -35,7 +35,7 @@ record NodeSnapshot(ViewState views, List<Link> links, NodeState node, long sinc
      * The state that follows this one.
      *
      * @param left whether the node left on request
-     * @param departed how many active peers have left gracefully since the last one was lost in another way
+     * @param departed how many active peers are known to be gone, since the last one that fell silent
      * @param contacts how many contacts there were to try the last time; negative before that
      */
     NodeSnapshot next(ViewState views, Collection<Link> links, boolean left, int departed, int contacts, long now) {
@@ -43,14 +43,14 @@ record NodeSnapshot(ViewState views, List<Link> links, NodeState node, long sinc
         return new NodeSnapshot(views, List.copyOf(links), next, next == node ? since : now, departed);
     }
 
-    private NodeState nodeState(ViewState views, boolean left, boolean graceful, int contacts) {
+    private NodeState nodeState(ViewState views, boolean left, boolean peersGone, int contacts) {
         if (left) {
             return NodeState.LEFT;
         }
         if (!views.active().isEmpty()) {
             return NodeState.JOINED;
         }
-        if (!graceful && (node == NodeState.ISOLATED || node == NodeState.JOINED)) {
+        if (!peersGone && (node == NodeState.ISOLATED || node == NodeState.JOINED)) {
             return NodeState.ISOLATED;
         }
         return contacts == 0 ? NodeState.ALONE : NodeState.JOINING;

@@ -89,6 +89,11 @@ final class SnapshotPublisher {
         initialSync.onDial(context.loop.now());
     }
 
+    /** The link to a peer has ended because its port is closed. */
+    void onPortClosed(NodeId peer) {
+        losses.onPortClosed(peer);
+    }
+
     /** Adds an event that is published after the next state. */
     void add(NodeEvent event) {
         emitted.add(event);

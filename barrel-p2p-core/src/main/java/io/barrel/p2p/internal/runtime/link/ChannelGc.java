@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.link;
 
+import io.barrel.p2p.event.MemberDown;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.LinkTable;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -25,7 +27,11 @@ public final class ChannelGc {
      */
     private static final long MAX_SILENCE = 5_000;
 
+    /** A member is marked dead no sooner than this after its last packet, in milliseconds. */
+    private static final long DEAD_SILENCE = 250;
+
     private final long sweepMillis;
+    private final long idleMillis;
     private final long minAgeMillis;
     private final LinkTable links;
     private final Loop loop;
@@ -40,6 +46,7 @@ public final class ChannelGc {
      *
      * @param sweepPeriod how often it scans for them
      * @param minAge how long a link must have been up
+     * @param idleTimeout silence after which a watched link is lost
      * @param needed whether a peer is active, or something is in flight with it
      * @param hasUnacked whether a peer has unacknowledged data
      * @param reaped counts the links that were closed
@@ -47,6 +54,7 @@ public final class ChannelGc {
     public ChannelGc(
             Duration sweepPeriod,
             Duration minAge,
+            Duration idleTimeout,
             LinkTable links,
             Loop loop,
             Predicate<NodeId> needed,
@@ -54,6 +62,7 @@ public final class ChannelGc {
             LongAdder reaped) {
         this.sweepMillis = sweepPeriod.toMillis();
         this.minAgeMillis = minAge.toMillis();
+        this.idleMillis = idleTimeout.toMillis();
         this.links = links;
         this.loop = loop;
         this.needed = needed;
@@ -93,13 +102,17 @@ public final class ChannelGc {
     }
 
     /**
-     * Closes a silent link to a member that is dead. Links to peers that are not neighbours are not watched, so it
+     * Closes a silent link to a member that is gone. Links to peers that are not neighbours are not watched, so it
      * would stay open, and messages would wait on it in vain.
      */
-    public void onMemberDead(NodeId node, long idleMillis) {
-        links.link(node)
-                .filter(link -> link.silenceMillis() > idleMillis)
-                .ifPresent(link -> link.close(CloseReason.IDLE));
+    public void onMemberDown(MemberDown down) {
+        // A member that has left may still answer calls.
+        long maxSilence = down.left() ? idleMillis : DEAD_SILENCE;
+        Consumer<Link> close =
+                down.left() ? link -> link.close(CloseReason.IDLE) : link -> link.abort(CloseReason.IDLE);
+        links.link(down.node())
+                .filter(link -> link.silenceMillis() > maxSilence)
+                .ifPresent(close);
     }
 
     private void sweep() {

@@ -87,7 +87,7 @@ public final class LinkView implements NodeLinks {
         return links.link(node).flatMap(Link::route).orElse(null);
     }
 
-    /** The round trip to a peer; 0 if it is not linked, or not measured. */
+    @Override
     public long rttNanos(NodeId node) {
         return links.link(node).map(link -> link.statistics().rttNanos()).orElse(0L);
     }

@@ -42,6 +42,9 @@ final class ClaimGroup {
     private @Nullable Fence[] claimants = new Fence[0];
     private GroupView view = GroupView.NONE;
 
+    /** The node that had each seat last, also if the seat is free now. */
+    private final Map<Integer, NodeId> lastHolders = new HashMap<>();
+
     private record ClaimEntry(OwnedEntry entry, Claim claim, ScopedParticipant party) {}
 
     /** Creates a group without participants, as a node with that scope sees it. */
@@ -122,6 +125,12 @@ final class ClaimGroup {
             claim.held().forEach((seat, term) -> keepGreatest(holders, seat, new Fence(term, node)));
             claim.wanted().forEach((seat, term) -> keepGreatest(claimants, seat, new Fence(term, node)));
         });
+        for (int seat = 0; seat < size; seat++) {
+            Fence holder = holders[seat];
+            if (holder != null) {
+                lastHolders.put(seat, holder.holder());
+            }
+        }
         findSuccessors();
         view = new GroupView(
                 holders, participants, Candidates.of(this), sharing(isLive, scopes), vacancies.update(holders, now));
@@ -160,6 +169,12 @@ final class ClaimGroup {
     @Nullable
     Fence holder(int seat) {
         return holders[seat];
+    }
+
+    /** The node that has a seat or had it last; null if this node has seen none. */
+    @Nullable
+    NodeId lastHolder(int seat) {
+        return lastHolders.get(seat);
     }
 
     /** The greatest fence with which a node wants to take a seat; null if there is none. */

@@ -11,6 +11,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,6 +26,12 @@ final class Participation {
      * been repeated by then.
      */
     static final long SETTLE_MILLIS = 1_000;
+
+    /**
+     * How long a claim of a quorum waits if the port of the last holder is closed. A firewall may reject packets to a holder that still
+     * runs, and needs this time to notice that it is in the minority.
+     */
+    static final long QUORUM_SETTLE_MILLIS = 5_000;
 
     /** How long the set of candidates must have been stable before seats are rebalanced. */
     static final long STABLE_MILLIS = 3_000;
@@ -43,6 +50,8 @@ final class Participation {
     private ClaimOptions options;
     private @Nullable SeatAssignment assignment;
     private long candidatesSince;
+    private long candidateAddedAt;
+    private Set<NodeId> lastCandidates = Set.of();
     private boolean quitting;
     private boolean draining;
     private boolean heldElsewhere;
@@ -224,11 +233,15 @@ final class Participation {
         if (assignment == null || !assignment.hasCandidates(candidates)) {
             candidatesSince = now;
         }
+        if (!lastCandidates.containsAll(candidates.keySet())) {
+            candidateAddedAt = now;
+        }
+        lastCandidates = candidates.keySet();
         SeatAssignment next = new SeatAssignment(group, options.placement(), candidates);
         assignment = next;
         if (!free.isEmpty() && isEligible(known, gateOpen, now) && candidates.containsKey(self)) {
             long term = clock.now();
-            free.forEach(seat -> tryClaim(seat, next, new Fence(term, self), now));
+            free.forEach(seat -> tryClaim(known, seat, next, new Fence(term, self), now));
         }
         rebalance(next, now);
         preempt(candidates);
@@ -340,7 +353,7 @@ final class Participation {
         return new LocalSeat(fence, State.HELD, 0);
     }
 
-    private void tryClaim(int seat, SeatAssignment next, Fence fence, long now) {
+    private void tryClaim(ClaimGroup known, int seat, SeatAssignment next, Fence fence, long now) {
         if (now < backoff.until(seat)) {
             wakeAt(backoff.until(seat));
             return;
@@ -354,10 +367,24 @@ final class Participation {
         if (now < reserved) {
             wakeAt(reserved);
         } else if (self.equals(next.assignee(seat))) {
-            long due = now + SETTLE_MILLIS;
+            long due = settledAt(known.lastHolder(seat), now);
             seats.put(seat, new LocalSeat(fence, State.SETTLING, due));
             wakeAt(due);
         }
+    }
+
+    /**
+     * When a claim that is made now has settled. If the last holder has ended, all nodes choose the same successor from the candidates
+     * that they know. So only a new candidate needs time, because the others may not know it yet.
+     */
+    private long settledAt(@Nullable NodeId lastHolder, long now) {
+        MemberLiveness liveness = lastHolder == null ? null : roster.apply(lastHolder);
+        if (liveness == null || !liveness.ended()) {
+            return now + SETTLE_MILLIS;
+        }
+        return options.minimumCandidates() > 1
+                ? now + QUORUM_SETTLE_MILLIS
+                : Math.max(now, candidateAddedAt + SETTLE_MILLIS);
     }
 
     /** Releases the seats that belong on another node, once the candidates have stayed the same for a while. */

@@ -169,6 +169,14 @@ public final class FakeLink implements Link {
     }
 
     @Override
+    public void abort(CloseReason reason) {
+        close(reason);
+    }
+
+    @Override
+    public void ping() {}
+
+    @Override
     public void confirm(Runnable confirmed) {
         confirmed.run();
     }

@@ -28,7 +28,7 @@ class MassFailureProbeTests extends RosterFixture {
     }
 
     private void lose(NodeId peer, DownReason reason) {
-        self.handle(new RosterInput.NeighborDown(peer, reason));
+        self.handle(new RosterInput.NeighborDown(peer, reason, false));
     }
 
     private List<NodeId> dialled() {

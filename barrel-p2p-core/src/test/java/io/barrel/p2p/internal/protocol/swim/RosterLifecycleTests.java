@@ -33,7 +33,7 @@ class RosterLifecycleTests extends RosterFixture {
     private static final NodeId NEIGHBOUR = node("neighbour");
 
     private void isolate() {
-        self.handle(new RosterInput.NeighborDown(NEIGHBOUR, DownReason.NODEDOWN));
+        self.handle(new RosterInput.NeighborDown(NEIGHBOUR, DownReason.NODEDOWN, false));
     }
 
     private void back() {

@@ -134,7 +134,7 @@ final class RosterNet {
 
         void lose(NodeId peer) {
             linked.remove(peer);
-            handle(new RosterInput.NeighborDown(peer, DownReason.NODEDOWN));
+            handle(new RosterInput.NeighborDown(peer, DownReason.NODEDOWN, false));
         }
 
         <T extends ProtocolOutput> List<T> outputs(Class<T> type) {

@@ -83,7 +83,7 @@ class RosterPropertyTests {
             case 2 -> self.handle(new RosterInput.NeighborUp(random.nextBoolean() ? peer : NEIGHBOUR));
             case 3 -> self.lose(peer);
             case 4 -> self.lose(NEIGHBOUR);
-            case 5 -> self.handle(new RosterInput.NeighborDown(NEIGHBOUR, DownReason.DROPPED));
+            case 5 -> self.handle(new RosterInput.NeighborDown(NEIGHBOUR, DownReason.DROPPED, false));
             case 6 -> self.handle(new RosterInput.ProbeEnded(peer, random.nextBoolean()));
             case 7 -> {
                 if (random.nextInt(4) == 0) {

@@ -69,7 +69,8 @@ class RosterReplicaFuzzTests {
             }
             case 1 -> {
                 self.linked.remove(peer);
-                self.handle(new RosterInput.NeighborDown(peer, random.any(List.of(DownReason.values()))));
+                self.handle(new RosterInput.NeighborDown(
+                        peer, random.any(List.of(DownReason.values())), random.any(List.of(false, true))));
             }
             case 2 -> self.handle(new RosterInput.ProbeEnded(peer, random.nextBoolean()));
             case 3 -> self.handle(new RosterInput.TimerFired(timer(random)));

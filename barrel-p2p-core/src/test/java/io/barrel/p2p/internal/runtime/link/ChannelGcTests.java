@@ -2,6 +2,8 @@ package io.barrel.p2p.internal.runtime.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.io.link.CloseReason;
 import io.barrel.p2p.internal.io.link.FakeLink;
 import io.barrel.p2p.internal.io.link.LinkTable;
@@ -25,8 +27,15 @@ class ChannelGcTests {
     private final LongAdder reaped = new LongAdder();
 
     private ChannelGc gc(Duration minAge) {
-        ChannelGc gc =
-                new ChannelGc(Duration.ofSeconds(60), minAge, links, loop, needed::contains, owing::contains, reaped);
+        ChannelGc gc = new ChannelGc(
+                Duration.ofSeconds(60),
+                minAge,
+                Duration.ofMillis(1_500),
+                links,
+                loop,
+                needed::contains,
+                owing::contains,
+                reaped);
         gc.start();
         return gc;
     }
@@ -128,12 +137,28 @@ class ChannelGcTests {
     void deathClosesALinkThatIsSilentAndNoOther() {
         FakeLink link = link();
         ChannelGc gc = gc(Duration.ZERO);
+        MemberDown left = new MemberDown(PEER, 1, true, null, null);
         link.silence = () -> 1_000;
-        gc.onMemberDead(PEER, 1_500);
+        gc.onMemberDown(left);
         assertThat(link.closed).isNull();
 
         link.silence = () -> 1_501;
-        gc.onMemberDead(PEER, 1_500);
+        gc.onMemberDown(left);
+        assertThat(link.closed).isEqualTo(CloseReason.IDLE);
+    }
+
+    @Test
+    void linkToADeadMemberIsClosedUnlessItWasJustHeard() {
+        FakeLink link = link();
+        ChannelGc gc = gc(Duration.ZERO);
+        MemberDown dead = new MemberDown(PEER, 1, false, NodeId.of("accuser@test"), SuspicionReason.LINK_LOST);
+
+        link.silence = () -> 100;
+        gc.onMemberDown(dead);
+        assertThat(link.closed).isNull();
+
+        link.silence = () -> 400;
+        gc.onMemberDown(dead);
         assertThat(link.closed).isEqualTo(CloseReason.IDLE);
     }
 }

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param minimumPeers Number of active peers below which the node is out of service; peers that left in order still count. With 0 a single node is
  *     up.
- * @param isolated Health of a node that has lost all its peers to crashes or a network partition: down, or up to keep serving alone.
+ * @param isolated Health of a node whose peers have all fallen silent, as in a network partition: down, or up to keep serving alone.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".health")
 public record HealthProperties(

@@ -272,6 +272,11 @@ final class MemoryConnection {
         end(new LinkEnd(LinkEnd.By.LOST, CloseReason.NONE), CloseReason.NONE, detail);
     }
 
+    /** The peer's host reports that its port is closed. */
+    void portClosed() {
+        end(new LinkEnd(LinkEnd.By.HOST, CloseReason.NONE), CloseReason.NONE, "the peer's port is closed");
+    }
+
     private void onClosedByPeer(CloseReason reason) {
         transport.received(SMALL_PACKET);
         if (!ended) {

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Frame;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.internal.io.link.IdleDetector;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.LinkEnd;
@@ -36,6 +37,7 @@ final class MemoryLink implements Link {
     private boolean full;
     private @Nullable IdleDetector liveness;
     private Loop.Cancellable nextTick = () -> {};
+    private final ClosedPortDetector closedPort;
 
     /** The state of a link. */
     private enum State {
@@ -50,6 +52,7 @@ final class MemoryLink implements Link {
     MemoryLink(MemoryConnection connection, AuthenticatedPeer peer) {
         this.connection = connection;
         this.peer = peer;
+        this.closedPort = new ClosedPortDetector(connection.loop(), new PortOwner());
     }
 
     /** Notifies the listener that the link is up. */
@@ -126,6 +129,7 @@ final class MemoryLink implements Link {
     public void send(Frame frame) {
         if (state == State.UP && !connection.hasEnded()) {
             connection.traffic().frameSent();
+            closedPort.onSending();
             connection.send(new MemoryMessage.Payload(frame.protocol(), frame.assemble()));
             full |= connection.unacknowledged() >= LANE_HIGH_WATER;
         }
@@ -160,7 +164,8 @@ final class MemoryLink implements Link {
             long idle = connection.transport().config().link().idleTimeout().toMillis();
             liveness = new IdleDetector(
                     idle, connection.loop().now(), connection.traffic().packetsReceived());
-            connection.sendKeepAlive();
+            closedPort.start();
+            ping();
             scheduleTick(liveness);
         }
     }
@@ -168,6 +173,7 @@ final class MemoryLink implements Link {
     private void unwatch() {
         liveness = null;
         nextTick.cancel();
+        closedPort.stop();
     }
 
     private void scheduleTick(IdleDetector watched) {
@@ -183,7 +189,7 @@ final class MemoryLink implements Link {
             return;
         }
         if (watched.isSilent()) {
-            connection.sendKeepAlive();
+            ping();
         }
         scheduleTick(watched);
     }
@@ -197,6 +203,19 @@ final class MemoryLink implements Link {
         state = State.LEAVING;
         closeReason = reason;
         closeLater(reason, "the goodbye was not acknowledged");
+    }
+
+    @Override
+    public void abort(CloseReason reason) {
+        connection.close(reason, "the peer does not answer");
+    }
+
+    @Override
+    public void ping() {
+        if (!connection.hasEnded()) {
+            closedPort.onSending();
+            connection.sendKeepAlive();
+        }
     }
 
     @Override
@@ -274,6 +293,35 @@ final class MemoryLink implements Link {
         if (!reported) {
             reported = true;
             connection.transport().listener().linkDown(this, end);
+        }
+    }
+
+    /** Connects the detector of a closed port with this link. */
+    private final class PortOwner implements ClosedPortDetector.Owner {
+
+        @Override
+        public long packetsReceived() {
+            return connection.traffic().packetsReceived();
+        }
+
+        @Override
+        public long rttNanos() {
+            return statistics().rttNanos();
+        }
+
+        @Override
+        public void sendKeepAlive() {
+            connection.sendKeepAlive();
+        }
+
+        @Override
+        public ClosedPortDetector.@Nullable Probe openProbe() {
+            return connection.transport().openProbe(remoteAddress());
+        }
+
+        @Override
+        public void onPortClosed() {
+            connection.portClosed();
         }
     }
 }

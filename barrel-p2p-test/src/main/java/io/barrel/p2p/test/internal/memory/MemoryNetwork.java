@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.internal.memory;
 
+import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +23,8 @@ public final class MemoryNetwork {
     private final Map<PeerAddress, MemoryTransport> bound = new HashMap<>();
     private final Set<HostPair> cuts = new HashSet<>();
     private double loss;
+    private boolean icmp;
+    private boolean cutsReject;
     private long minLatency = MIN_LATENCY;
     private long maxLatency = MAX_LATENCY;
 
@@ -63,6 +66,22 @@ public final class MemoryNetwork {
     /** From now on packets from one host do not reach the other. */
     public void cut(MemoryHost from, MemoryHost to) {
         cuts.add(new HostPair(from.address(), to.address()));
+    }
+
+    /**
+     * Lets hosts answer probes of a closed port with ICMP, on links that come up from now on. Without that, a crash looks like a
+     * power failure.
+     *
+     * @param cutsReject whether a cut answers probes in the same way, as a firewall's REJECT rule does
+     */
+    public void enableIcmp(boolean cutsReject) {
+        this.icmp = true;
+        this.cutsReject = cutsReject;
+    }
+
+    /** Opens a probe of a port; null without ICMP. */
+    ClosedPortDetector.@Nullable Probe openProbe(PeerAddress from, PeerAddress to) {
+        return icmp ? new PortProbe(from, to) : null;
     }
 
     /** Ends every cut and the loss. */
@@ -108,6 +127,36 @@ public final class MemoryNetwork {
     private void arrive(MemoryTransport to, Runnable packet) {
         if (bound.get(to.boundAddress()) == to) {
             to.memoryLoop().arrive(packet);
+        }
+    }
+
+    private final class PortProbe implements ClosedPortDetector.Probe {
+
+        private final PeerAddress from;
+        private final PeerAddress to;
+        private boolean refused;
+
+        PortProbe(PeerAddress from, PeerAddress to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        @Override
+        public void send() {
+            boolean cut = cuts.contains(new HostPair(from, to)) || cuts.contains(new HostPair(to, from));
+            if (random.nextDouble() >= loss && (cut ? cutsReject : !bound.containsKey(to))) {
+                time.after(minLatency + maxLatency, () -> refused = true);
+            }
+        }
+
+        @Override
+        public boolean isRefused() {
+            return refused;
+        }
+
+        @Override
+        public void close() {
+            /* There is no socket. */
         }
     }
 }

@@ -2,6 +2,7 @@ package io.barrel.p2p.test.internal.memory;
 
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.io.link.Loop;
@@ -157,6 +158,11 @@ final class MemoryTransport implements Transport {
     @Override
     public void receive(Route route, ByteBuffer packet) {
         throw new UnsupportedOperationException("nodes in memory cannot be linked over other nodes");
+    }
+
+    /** Opens a probe of that port; null if the network carries no ICMP. */
+    ClosedPortDetector.@Nullable Probe openProbe(PeerAddress port) {
+        return network.openProbe(boundAddress(), port);
     }
 
     void dialEnded(MemoryDial dial) {

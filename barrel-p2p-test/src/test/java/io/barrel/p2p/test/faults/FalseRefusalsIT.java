@@ -1,0 +1,109 @@
+package io.barrel.p2p.test.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three processes with default settings: neither pauses nor ICMP that is not from their hosts get a running member marked dead. */
+@Tag("pre-release")
+class FalseRefusalsIT {
+
+    private static final int NODES = 3;
+    private static final int PAUSES = Integer.getInteger("faults.pauses", 6);
+    private static final Duration PAUSE = Duration.ofSeconds(3);
+
+    private ProcessCluster cluster;
+
+    @BeforeEach
+    void create(@TempDir Path directory) throws IOException {
+        Namespaces.assumePermitted();
+        cluster =
+                new ProcessCluster(NODES, directory, Convergence.DIRECTORY.resolve("refusals"), TimingProfile.DEFAULT);
+    }
+
+    @AfterEach
+    void close() {
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    void pausedMemberStaysAlive() {
+        start();
+
+        for (int i = 0; i < PAUSES; i++) {
+            pause(1 + i % NODES);
+        }
+
+        assertNoneWasMarkedDead();
+    }
+
+    @Test
+    void membersStayAliveWhileAFirewallRejectsPacketsBetweenThem() {
+        start();
+        long before = cluster.network().refusals(1);
+
+        cluster.network().rejectOneWay(1, 2);
+        cluster.network().rejectOneWay(2, 1);
+        ProcessCluster.pass(Duration.ofSeconds(30));
+
+        assertThat(cluster.network().refusals(1)).isGreaterThan(before);
+        assertNoneWasMarkedDead();
+    }
+
+    @Test
+    void pausedMemberStaysAliveIfRefusalsAreForgedOnOnePath() {
+        start();
+        long before = cluster.network().refusals(1);
+
+        cluster.network().forgeRefusals(1, 3);
+        pause(3);
+
+        assertThat(cluster.network().refusals(1)).isGreaterThan(before);
+        assertNoneWasMarkedDead();
+    }
+
+    @Test
+    void pausedMemberStaysAliveIfAllPathsRefuseProbesFromTheStart() {
+        cluster.network().forgeRefusals(1, 3);
+        cluster.network().forgeRefusals(2, 3);
+        start();
+
+        pause(3);
+        pause(3);
+
+        assertThat(cluster.network().refusals(1)).isPositive();
+        assertNoneWasMarkedDead();
+    }
+
+    private void start() {
+        cluster.startAll();
+        awaitComplete();
+    }
+
+    private void pause(int node) {
+        cluster.node(node).freeze();
+        ProcessCluster.pass(PAUSE);
+        cluster.thawAll();
+        awaitComplete();
+    }
+
+    private void awaitComplete() {
+        cluster.awaitNone(OverlaySnapshot::gaps);
+        cluster.awaitRosters();
+    }
+
+    private void assertNoneWasMarkedDead() {
+        assertThat(cluster.running())
+                .flatMap(NodeProcess::events)
+                .noneMatch(event -> event.type().equals("dead"));
+    }
+}
