@@ -41,7 +41,7 @@ class ClusterIT {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
-    void everyNodeSeesTheOthersThroughOneUdpPort() throws IOException {
+    void everyNodeSeesTheOthersThroughOneUdpPort() {
         List<NodeProcess> three = List.of(
                 nodes.startOnAnyPort(Nodes.STEADY),
                 nodes.startOnAnyPort(Nodes.STEADY),
@@ -50,7 +50,8 @@ class ClusterIT {
         Nodes.awaitMesh(three);
 
         for (NodeProcess node : three) {
-            assertThat(node.udpPorts()).hasSize(1);
+            // A new link probes its peer's port once, from a short-lived socket.
+            await().atMost(NOTICED).untilAsserted(() -> assertThat(node.udpPorts()).hasSize(1));
             assertThat(node.warnings()).isEmpty();
         }
     }
