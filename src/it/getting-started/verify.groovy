@@ -72,15 +72,15 @@ try {
 
     // Ends it as Ctrl-C does, which processes ignore whose shell runs in the background.
     assert ['kill', '-TERM', "${other.pid()}"].execute().waitFor() == 0
-    said('first.txt', ' is gone: graceful')
+    said('first.txt', ' is gone: left')
     // It has said goodbye before it ends, and keeps its port and its data until then.
     assert other.waitFor(2, TimeUnit.MINUTES)
 
     type(second, 'again.txt').with {
-        said('again.txt', ' is here')
+        said('again.txt', ' says hello')
         destroyForcibly()
     }
-    said('first.txt', ' is gone: nodedown')
+    said('first.txt', ' is gone: failed')
 } finally {
     started*.destroyForcibly()
 }

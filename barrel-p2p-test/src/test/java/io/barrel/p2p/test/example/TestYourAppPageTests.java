@@ -18,7 +18,7 @@ class TestYourAppPageTests {
     void exampleIsTheOneThatRunsHere() throws IOException {
         String source = Files.readString(Path.of("src/test/java/io/barrel/p2p/test/example/CrashTests.java"));
 
-        assertThat(Files.readString(PAGE)).contains("```java\n" + source.substring(source.indexOf("import ")) + "```");
+        assertThat(Files.readString(PAGE)).contains("```java\n" + source.substring(source.indexOf("class ")) + "```");
     }
 
     @Test

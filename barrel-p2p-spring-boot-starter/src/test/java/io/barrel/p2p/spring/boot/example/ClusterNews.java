@@ -1,7 +1,7 @@
 package io.barrel.p2p.spring.boot.example;
 
-import io.barrel.p2p.event.PeerDown;
-import io.barrel.p2p.event.PeerUp;
+import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.spring.boot.messaging.P2pHandler;
 import io.barrel.p2p.spring.boot.messaging.P2pTemplate;
 import io.barrel.p2p.wire.NodeId;
@@ -22,7 +22,7 @@ class ClusterNews {
     }
 
     @EventListener
-    void on(PeerUp event) {
+    void on(MemberUp event) {
         log.info("{} is here", event.node());
         template.send(event.node(), "greeting", "hello");
     }
@@ -33,7 +33,7 @@ class ClusterNews {
     }
 
     @EventListener
-    void on(PeerDown event) {
-        log.info("{} is gone: {}", event.node(), event.reason().word());
+    void on(MemberDown event) {
+        log.info("{} is gone: {}", event.node(), event.left() ? "left" : "failed");
     }
 }

@@ -81,7 +81,7 @@ class GettingStartedTests {
                         .untilAsserted(() -> assertThat(keys(new JsonMapper().readTree(shell.run(commands.get(4)))))
                                 .isEqualTo(keys(shown)));
             }
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(otherName + " is gone: graceful"));
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(otherName + " is gone: left"));
         }
     }
 

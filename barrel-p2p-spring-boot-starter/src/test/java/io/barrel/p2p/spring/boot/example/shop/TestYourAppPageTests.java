@@ -17,6 +17,7 @@ class TestYourAppPageTests {
     void springExampleIsTheOneThatRuns() throws IOException {
         String source = Files.readString(EXAMPLE);
 
-        assertThat(Files.readString(PAGE)).contains("```java\n" + source.substring(source.indexOf("import ")) + "```");
+        assertThat(Files.readString(PAGE))
+                .contains("```java\n" + source.substring(source.indexOf("@SpringBootTest")) + "```");
     }
 }

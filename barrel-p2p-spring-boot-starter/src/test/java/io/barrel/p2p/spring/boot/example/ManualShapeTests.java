@@ -1,0 +1,39 @@
+package io.barrel.p2p.spring.boot.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** The manual stays short enough to read, and describes the present release. */
+class ManualShapeTests {
+
+    private static final Pattern WORD = Pattern.compile("\\S+");
+    private static final Pattern RELEASE = Pattern.compile("99ba390|e3651f1");
+
+    @Test
+    void manualHasAtMost50000WordsBesideTheProtocol() throws IOException {
+        long words = Page.all().entrySet().stream()
+                .filter(page ->
+                        page.getKey().startsWith("docs/") && !page.getKey().equals("docs/protocol.md"))
+                .flatMap(page -> WORD.matcher(page.getValue().text()).results())
+                .count();
+
+        assertThat(words).isLessThanOrEqualTo(50_000);
+    }
+
+    /** CONTRIBUTING.md may name them too, because the directories of the compatibility checks have these names. */
+    @Test
+    void onlyUpgradingAndTheChangelogNameReleasesByCommit() throws IOException {
+        List<String> naming = Page.all().entrySet().stream()
+                .filter(page -> RELEASE.matcher(page.getValue().text()).find())
+                .map(Map.Entry::getKey)
+                .filter(page -> !page.equals("CONTRIBUTING.md"))
+                .toList();
+
+        assertThat(naming).containsExactlyInAnyOrder("CHANGELOG.md", "docs/upgrading.md");
+    }
+}

@@ -1,0 +1,79 @@
+package io.barrel.p2p.spring.boot.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.barrel.p2p.schedule.Schedules;
+import io.barrel.p2p.spring.boot.NodeApplication;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.EnableCaching;
+
+/** Runs the class that README.md shows on two nodes. */
+@ExtendWith(OutputCaptureExtension.class)
+class ReadmeTests {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    @Test
+    void showsTheClassThatRunsHereAndTheInstallCommandOfGettingStarted() throws IOException {
+        Page readme = Page.of("../README.md");
+        String source = Page.source("Sale");
+
+        assertThat(readme.blocks("java")).containsExactly(source.substring(source.indexOf("@Service")));
+        assertThat(readme.commands())
+                .contains(Page.of("getting-started.md").commands().get(0));
+    }
+
+    @Test
+    void oneRunOfTheJobEvictsAndBroadcastsOnBothNodes(@TempDir Path directory, CapturedOutput output) {
+        try (NodeApplication one = start(directory.resolve("one"), "");
+                NodeApplication other = start(directory.resolve("other"), one.contact())) {
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(output)
+                            .contains(one.name() + " joined the cluster", other.name() + " joined the cluster"));
+            List<Cache> caches = List.of(prices(one), prices(other));
+            caches.forEach(cache -> cache.get("tea", () -> 250));
+            assertThat(caches).allMatch(cache -> cache.get("tea") != null);
+            Schedules schedules = other.context.getBean(Schedules.class);
+            await().atMost(TIMEOUT).until(() -> !schedules.jobs().isEmpty());
+
+            assertThat(schedules.runNow("start-sale")).succeedsWithin(TIMEOUT);
+
+            await().atMost(TIMEOUT).untilAsserted(() -> {
+                assertThat(caches).allMatch(cache -> cache.get("tea") == null);
+                assertThat(output.getOut().lines())
+                        .filteredOn(line -> line.endsWith("News: The sale has started"))
+                        .hasSize(2);
+            });
+        }
+    }
+
+    private static Cache prices(NodeApplication node) {
+        return Objects.requireNonNull(node.context.getBean(CacheManager.class).getCache("prices"));
+    }
+
+    private static NodeApplication start(Path data, String contact) {
+        return NodeApplication.start(
+                WebApplicationType.NONE,
+                List.of(Sale.class, Caching.class),
+                data,
+                "spring.application.name=shop",
+                "barrel.p2p.scope=application",
+                "barrel.p2p.contact-nodes=" + contact);
+    }
+
+    @EnableCaching
+    static class Caching {}
+}
