@@ -90,7 +90,7 @@ class SameCommandIT {
                     .doesNotContain(another.getLocalPort());
             Nodes.awaitMeshOf(ports);
             assertThat(launcher.listeningPorts()).isEmpty();
-            assertThat(again.listeningPorts()).containsExactly(again.port());
+            await().untilAsserted(() -> assertThat(again.listeningPorts()).containsExactly(again.port()));
         }
     }
 
