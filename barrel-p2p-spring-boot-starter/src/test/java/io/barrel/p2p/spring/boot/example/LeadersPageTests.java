@@ -10,44 +10,48 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 
-/** Does what docs/how-to/leaders.md says, with the classes that it shows. */
+/** Does what docs/how-to/leaders.md and docs/how-to/shards.md say, with the classes that they show. */
 class LeadersPageTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(40);
 
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/leaders.md").blocks("java"))
-                .containsExactly(Page.source("StockReport"), Page.source("Rollup"), Page.source("Mailboxes"));
+        List<String> leaders = Page.of("how-to/leaders.md").blocks("java");
+
+        assertThat(leaders).hasSize(2);
+        assertThat(Page.source("StockReport")).containsIgnoringWhitespaces(leaders.get(0));
+        assertThat(Page.source("FeedConfiguration")).containsIgnoringWhitespaces(leaders.get(1));
+        assertThat(Page.source("Mailboxes"))
+                .endsWith(Page.of("how-to/shards.md").blocks("java").get(0));
     }
 
     @Test
     void oneNodeLeadsAndEachMailboxHasOneOwner(@TempDir Path directory) {
-        List<Class<?>> beans = List.of(StockReport.class, Rollup.class, Mailboxes.class);
+        List<Class<?>> beans = List.of(StockReport.class, FeedConfiguration.class, Mailboxes.class, Work.class);
         try (NodeApplication one = run(beans, directory.resolve("one"));
                 NodeApplication other =
                         run(beans, directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
             List<NodeApplication> nodes = List.of(one, other);
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(nodes)
-                            .filteredOn(
-                                    node -> node.context.getBean(Rollup.class).addUp(List.of(() -> {})))
+                            .filteredOn(node -> work(node).feedRuns)
                             .hasSize(1));
             await().atMost(PATIENCE)
                     .untilAsserted(() -> assertThat(nodes)
                             .filteredOn(node -> {
-                                StockReport report = node.context.getBean(StockReport.class);
-                                report.count();
-                                return !report.counted().isEmpty();
+                                node.context.getBean(StockReport.class).countStock();
+                                return work(node).counted;
                             })
                             .hasSize(1));
             await().atMost(PATIENCE).untilAsserted(() -> {
-                Set<Integer> here = one.context.getBean(Mailboxes.class).watched();
-                Set<Integer> there = other.context.getBean(Mailboxes.class).watched();
+                Set<Integer> here = Set.copyOf(work(one).polled);
+                Set<Integer> there = Set.copyOf(work(other).polled);
                 Set<Integer> all = new HashSet<>(here);
                 all.addAll(there);
                 assertThat(there).isNotEmpty();
@@ -62,5 +66,47 @@ class LeadersPageTests {
 
     private static NodeApplication run(List<Class<?>> beans, Path data, String... properties) {
         return NodeApplication.start(WebApplicationType.NONE, beans, data, properties);
+    }
+
+    private static Work work(NodeApplication node) {
+        return node.context.getBean(Work.class);
+    }
+
+    /** Records what the examples do on one node. */
+    static class Work implements StockReport.Inventory, FeedConfiguration.Feed, MailPoller {
+
+        final Set<Integer> polled = ConcurrentHashMap.newKeySet();
+        volatile boolean counted;
+        volatile boolean feedRuns;
+
+        @Override
+        public List<String> shops() {
+            return List.of("berlin", "lyon");
+        }
+
+        @Override
+        public void count(String shop) {
+            counted = true;
+        }
+
+        @Override
+        public void setRunning(boolean running) {
+            feedRuns = running;
+        }
+
+        @Override
+        public void start(int partition) {
+            polled.add(partition);
+        }
+
+        @Override
+        public void finish(int partition) {
+            polled.remove(partition);
+        }
+
+        @Override
+        public void abort(int partition) {
+            polled.remove(partition);
+        }
     }
 }

@@ -5,18 +5,17 @@ import io.barrel.p2p.shard.ShardGroup;
 import io.barrel.p2p.shard.ShardListener;
 import io.barrel.p2p.shard.ShardOptions;
 import io.barrel.p2p.shard.Sharding;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.stereotype.Component;
 
 @Component
 class Mailboxes implements ShardListener {
 
-    private final Set<Integer> watched = ConcurrentHashMap.newKeySet();
+    private final MailPoller poller;
     private final ShardGroup group;
 
-    Mailboxes(Sharding shards) {
-        group = shards.join("mailboxes", ShardOptions.DEFAULT, this);
+    Mailboxes(Sharding sharding, MailPoller poller) {
+        this.poller = poller;
+        this.group = sharding.join("mailboxes", ShardOptions.DEFAULT, this);
     }
 
     boolean isMine(String address) {
@@ -25,20 +24,16 @@ class Mailboxes implements ShardListener {
 
     @Override
     public void acquired(int partition, Fence fence) {
-        watched.add(partition); // begin to watch the mailboxes of this partition
+        poller.start(partition);
     }
 
     @Override
     public void releasing(int partition) {
-        watched.remove(partition); // finish what is under way: the next owner begins when this returns
+        poller.finish(partition); // the next owner starts when this returns
     }
 
     @Override
     public void lost(int partition) {
-        watched.remove(partition); // stop at once: another node may have it already
-    }
-
-    Set<Integer> watched() {
-        return Set.copyOf(watched);
+        poller.abort(partition); // another node may own it already
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
@@ -20,7 +21,8 @@ class RemindersPageTests {
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/reminders.md").blocks("java").get(0)).isEqualTo(Page.source("Trials"));
+        assertThat(Page.source("Trials"))
+                .endsWith(Page.of("how-to/reminders.md").blocks("java").get(0));
     }
 
     @Test
@@ -34,13 +36,23 @@ class RemindersPageTests {
         }
         // The first node has run nothing, for it ended while it waited for others. This one does not wait.
         try (NodeApplication second = run(directory, "barrel.p2p.claim.arrival-timeout=0s")) {
-            Trials trials = second.context.getBean(Trials.class);
-            await().atMost(PATIENCE).until(() -> !trials.mails().isEmpty());
-            assertThat(trials.mails().values()).containsExactly("To ada@example.org: your trial of pro has ended");
+            List<String> mails = second.context.getBean(SentMails.class).mails;
+            await().atMost(PATIENCE).until(() -> !mails.isEmpty());
+            assertThat(mails).containsExactly("To ada@example.org: Your trial of pro has ended");
         }
     }
 
     private static NodeApplication run(Path data, String... properties) {
-        return NodeApplication.start(WebApplicationType.NONE, List.of(Trials.class), data, properties);
+        return NodeApplication.start(WebApplicationType.NONE, List.of(Trials.class, SentMails.class), data, properties);
+    }
+
+    static class SentMails implements Mailer {
+
+        final List<String> mails = new CopyOnWriteArrayList<>();
+
+        @Override
+        public void send(String address, String text) {
+            mails.add("To " + address + ": " + text);
+        }
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +25,9 @@ class SchedulesPageTests {
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/schedules.md").blocks("java")).containsExactly(Page.source("Invoices"));
+        assertThat(Page.source("Billing"))
+                .containsIgnoringWhitespaces(
+                        Page.of("how-to/schedules.md").blocks("java").get(0));
     }
 
     @Test
@@ -33,24 +36,37 @@ class SchedulesPageTests {
                 NodeApplication other = run(directory.resolve("other"), "barrel.p2p.contact-nodes=" + one.contact())) {
             Schedules schedules = other.context.getBean(Schedules.class);
             await().atMost(PATIENCE).until(() -> done(one).size() + done(other).size() > 2);
-            assertThat(schedules.jobs()).extracting(JobStatus::name).containsExactly("invoices", "reminders");
+            assertThat(schedules.jobs()).extracting(JobStatus::name).containsExactly("invoices", "payments");
             assertThat(schedules.jobs()).extracting(JobStatus::recurrence).contains("cron:0 0 2 * * * Europe/Berlin");
 
-            Invoices stopped = one.context.getBean(Invoices.class);
+            Set<String> stopped = done(one);
             one.context.close();
             int before = done(other).size();
             await().atMost(PATIENCE).until(() -> done(other).size() > before + 1);
-            assertThat(done(other)).noneMatch(stopped.done()::contains);
+            assertThat(done(other)).noneMatch(stopped::contains);
         }
     }
 
     private static Set<String> done(NodeApplication node) {
-        return node.context.getBean(Invoices.class).done();
+        return node.context.getBean(Ledger.class).collected;
     }
 
     private static NodeApplication run(Path data, String... properties) {
         String[] all = List.of(properties).toArray(new String[properties.length + 1]);
-        all[properties.length] = "shop.reminders=1s";
-        return NodeApplication.start(WebApplicationType.NONE, List.of(Invoices.class), data, all);
+        all[properties.length] = "billing.rate=1s";
+        return NodeApplication.start(WebApplicationType.NONE, List.of(Billing.class, Ledger.class), data, all);
+    }
+
+    static class Ledger implements Billing.Accounts {
+
+        final Set<String> collected = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public void sendInvoices() {}
+
+        @Override
+        public void collectPayments(String idempotencyKey) {
+            collected.add(idempotencyKey);
+        }
     }
 }

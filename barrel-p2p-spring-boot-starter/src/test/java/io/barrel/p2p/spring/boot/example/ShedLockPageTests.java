@@ -29,24 +29,26 @@ import tools.jackson.databind.JsonNode;
 class ShedLockPageTests {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-    private static final String SENT = "Sending reminders";
+    private static final String SENT = "Sending the digest";
 
     @Test
     void taskIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of("how-to/shedlock.md").blocks("java")).containsExactly(Page.source("Reminders"));
+        assertThat(Page.source("Digest"))
+                .containsIgnoringWhitespaces(
+                        Page.of("how-to/shedlock.md").blocks("java").get(0));
     }
 
     @Test
     void taskRunsWithoutATableAlsoAfterItsFirstNodeHasStopped(@TempDir Path directory, CapturedOutput output) {
-        try (NodeApplication other = start(directory.resolve("other"), "reminders.cron=-")) {
-            Reminders task = other.context.getBean(Reminders.class);
+        try (NodeApplication other = start(directory.resolve("other"), "digest.cron=-")) {
+            Digest task = other.context.getBean(Digest.class);
             try (NodeApplication running = start(
                     directory.resolve("running"),
-                    "reminders.cron=* * * * * *",
+                    "digest.cron=* * * * * *",
                     "barrel.p2p.contact-nodes=" + other.contact())) {
                 await().atMost(PATIENCE).until(() -> sent(output) > 1);
                 await().atMost(PATIENCE)
-                        .untilAsserted(() -> assertThat(other.node().leaders().leader("shedlock:reminders"))
+                        .untilAsserted(() -> assertThat(other.node().leaders().leader("shedlock:digest"))
                                 .hasValueSatisfying(
                                         leader -> assertThat(leader.node()).isEqualTo(running.name())));
             }
@@ -92,6 +94,6 @@ class ShedLockPageTests {
     @Configuration(proxyBeanMethods = false)
     @EnableScheduling
     @EnableSchedulerLock(defaultLockAtMostFor = "10m")
-    @Import(Reminders.class)
+    @Import(Digest.class)
     static class Scheduling {}
 }

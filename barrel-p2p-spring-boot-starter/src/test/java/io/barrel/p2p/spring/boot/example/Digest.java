@@ -6,14 +6,15 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
+/** The example of docs/how-to/shedlock.md. */
 @Component
-public class Reminders {
+public class Digest {
 
-    private static final Logger log = LoggerFactory.getLogger(Reminders.class);
+    private static final Logger log = LoggerFactory.getLogger(Digest.class);
 
-    @Scheduled(cron = "${reminders.cron:0 * * * * *}")
-    @SchedulerLock(name = "reminders", lockAtMostFor = "10m")
+    @Scheduled(cron = "${digest.cron:0 0 * * * *}")
+    @SchedulerLock(name = "digest", lockAtMostFor = "10m")
     public void send() {
-        log.info("Sending reminders");
+        log.info("Sending the digest");
     }
 }

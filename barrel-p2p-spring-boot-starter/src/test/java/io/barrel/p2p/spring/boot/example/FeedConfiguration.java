@@ -1,0 +1,23 @@
+package io.barrel.p2p.spring.boot.example;
+
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.LeaderElection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The example of a candidacy in docs/how-to/leaders.md. */
+@Configuration(proxyBeanMethods = false)
+class FeedConfiguration {
+
+    @Bean
+    Candidacy feedCandidacy(LeaderElection elections, Feed feed) {
+        Candidacy candidacy = elections.campaign("feed");
+        candidacy.listen(leadership -> feed.setRunning(leadership != null));
+        return candidacy;
+    }
+
+    interface Feed {
+
+        void setRunning(boolean running);
+    }
+}
