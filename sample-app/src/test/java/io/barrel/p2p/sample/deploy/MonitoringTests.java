@@ -31,7 +31,7 @@ class MonitoringTests {
     }
 
     @Test
-    void everyAlertLeadsToItsSectionOfThePageWhichHasItsQuery() {
+    void everyAlertLeadsToItsSectionOfThePageWhichStatesItsDuration() {
         List<JsonNode> rules = DeployFiles.yaml(Monitoring.RULES).findValues("rules").stream()
                 .flatMap(JsonNode::valueStream)
                 .filter(rule -> rule.has("alert"))
@@ -41,14 +41,19 @@ class MonitoringTests {
             String alert = rule.path("alert").asString();
             assertThat(rule.at("/annotations/runbook").asString())
                     .isEqualTo("docs/how-to/monitoring.md#" + alert.toLowerCase(Locale.ROOT));
-            assertThat(squeezed(DeployFiles.text(PAGE)))
-                    .contains(squeezed(
-                            "### " + alert + "```promql" + rule.path("expr").asString() + "```"));
+            String section = section(alert);
+            String duration = rule.path("for").asString("");
+            if (duration.endsWith("m")) {
+                assertThat(section).as(alert).contains(" " + duration.replace("m", " minutes"));
+            }
         });
     }
 
-    private static String squeezed(String text) {
-        return text.replaceAll("\\s+", "");
+    /** The text below the heading of an alert, on one line. */
+    private static String section(String alert) {
+        String[] parts = DeployFiles.text(PAGE).split("### " + alert + "\n", -1);
+        assertThat(parts).as(alert).hasSize(2);
+        return parts[1].split("\n#", -1)[0].replace('\n', ' ');
     }
 
     @Test

@@ -28,7 +28,9 @@ class AdmissionPolicyTests {
 
     @Test
     void policyIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of(PAGE).blocks("java")).containsExactly(Page.source("RegionPolicy"));
+        String source = Page.source("RegionPolicy");
+
+        assertThat(Page.of(PAGE).blocks("java")).containsExactly(source.substring(source.indexOf("@Component")));
     }
 
     @Test

@@ -39,7 +39,7 @@ class RotateKeysPageTests {
 
             JsonNode certificate = json(shell.run(command.next()));
             assertThat(certificate.path("restartRequired").asBoolean(true)).isFalse();
-            assertThat(json(shell.run(command.next()))
+            assertThat(first.json("/p2p/auth")
                             .path("certificate")
                             .path("fingerprint")
                             .asString())

@@ -29,7 +29,7 @@ class ActuatorSecurity {
                 .build();
     }
 
-    /** A browser says of each POST which page it is from. */
+    /** Browsers send one of these headers with every POST. */
     private static boolean isFromNoBrowser(HttpServletRequest request) {
         return request.getHeader("Origin") == null && request.getHeader("Sec-Fetch-Site") == null;
     }
