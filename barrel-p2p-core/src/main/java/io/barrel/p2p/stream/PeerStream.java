@@ -15,6 +15,9 @@ import java.util.concurrent.Flow;
  *
  * <p>There are two ways to read and to write: {@link #input} and {@link #output} block, {@link #received}, {@link #sender}
  * and {@link #write} do not. Use one way for each direction, from one thread at a time. If the stream fails, all of them fail with {@link StreamException}.
+ *
+ * <p>All streams share half of the node's memory for outgoing data. Each takes 512 KB, and up to 8 MB under load; a quarter is reserved for
+ * new streams. Writes that do not wait may use another quarter together, beyond 512 KB for each stream.
  */
 public interface PeerStream extends AutoCloseable {
 

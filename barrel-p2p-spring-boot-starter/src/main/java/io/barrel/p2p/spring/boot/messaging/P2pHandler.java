@@ -30,6 +30,13 @@ import org.springframework.core.annotation.AliasFor;
  * them or cannot be converted, or if the method throws, this is logged, and a request fails at its sender with {@link
  * io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a method cannot be a handler, the application does not start: {@link
  * InvalidMethodException}.
+ *
+ * <p>The rules of {@link io.barrel.p2p.spring.boot.listener.P2pListener} for visibility, aspects and bean scopes apply. With
+ * {@code @Async}, the method must return {@code void} or a {@code CompletableFuture}. Do not modify a returned array or buffer.
+ *
+ * <p>A handler may wait for a nested request that calls back, so a second message of the same sender can be handled while the first one
+ * waits. The callback is queued instead if its sender has more than 1 MB of unhandled messages for that address. Endless mutual recursion
+ * fails with the error {@code endless}.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

@@ -21,6 +21,16 @@ import org.springframework.core.annotation.AliasFor;
  * or cannot be read, or if the method throws, this is logged, and the call fails with {@link
  * io.barrel.p2p.messaging.MessagingFailure#REMOTE_ERROR}. If a bean cannot be a service, the application does not start: {@link
  * io.barrel.p2p.spring.boot.method.InvalidMethodException}. Without Jackson on the class path no service is offered.
+ *
+ * <p>Aspects and the scope of the bean apply; a final method runs without aspects, which is logged at startup. Constraints may be declared
+ * on the interface, the class or both. Adding them in the class requires Hibernate Validator and a class without {@code @Validated}. If
+ * there are several {@code JsonMapper} beans, one must be {@code @Primary}.
+ *
+ * <p>An exception reaches the caller as its own type if the interfaces of both sides declare it, or a superclass that belongs to the
+ * application; {@code throws Exception} is not enough. Its message and its public fields and getters without {@code @JsonIgnore} are sent,
+ * up to 64 KB. The caller uses the constructor whose parameter names match the most fields; one parameter may be the message and one the
+ * cause. Compile with {@code -parameters}, or use {@code @JsonProperty}. The cause is the
+ * {@link io.barrel.p2p.messaging.RemoteErrorException}, which is thrown instead if the exception cannot be created.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -31,8 +31,12 @@ class BroadcastsPageTests {
     @Test
     void beansAreThoseThatAreCompiledHere() throws IOException {
         assertThat(Page.of("how-to/broadcasts.md").blocks("java"))
-                .containsExactly(Page.source("PriceBoard"), Page.source("PriceNews"));
-        assertThat(Page.of("how-to/members.md").blocks("java")).containsExactly(Page.source("Attendance"));
+                .satisfiesExactly(
+                        block -> assertThat(Page.source("PriceBoard")).endsWith(block),
+                        block -> assertThat(Page.source("PriceChangeRelay")).containsIgnoringWhitespaces(block));
+        assertThat(Page.of("how-to/members.md").blocks("java"))
+                .satisfiesExactly(
+                        block -> assertThat(Page.source("MemberLogger")).endsWith(block));
     }
 
     @Test
@@ -55,7 +59,7 @@ class BroadcastsPageTests {
                                             .prices())
                                     .isEqualTo(Map.of("tea", price)));
                 }
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(leaver + " is here"));
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(leaver + " is up, "));
             }
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(output).contains(leaver + " left"));
 
@@ -66,17 +70,17 @@ class BroadcastsPageTests {
 
     @Test
     void eventOfATransactionIsBroadcastAfterItsCommitOnly(@TempDir Path data) {
-        List<Class<?>> beans = List.of(PriceBoard.class, PriceNews.class, Transactions.class);
+        List<Class<?>> beans = List.of(PriceBoard.class, PriceChangeRelay.class, Transactions.class);
         try (NodeApplication application = NodeApplication.start(WebApplicationType.NONE, beans, data)) {
             PriceBoard board = application.context.getBean(PriceBoard.class);
             TransactionTemplate transaction = new TransactionTemplate(application.context.getBean(Ledger.class));
 
             transaction.executeWithoutResult(status -> {
-                application.context.publishEvent(new PriceNews.PriceChanged("gin", 900));
+                application.context.publishEvent(new PriceChangeRelay.PriceChanged("gin", 900));
                 status.setRollbackOnly();
             });
             transaction.executeWithoutResult(
-                    status -> application.context.publishEvent(new PriceNews.PriceChanged("tea", 250)));
+                    status -> application.context.publishEvent(new PriceChangeRelay.PriceChanged("tea", 250)));
 
             await().atMost(PATIENCE).until(() -> !board.prices().isEmpty());
             assertThat(board.prices()).isEqualTo(Map.of("tea", new Price("tea", 250)));
@@ -89,6 +93,6 @@ class BroadcastsPageTests {
 
     private static NodeApplication run(Path data, String... properties) {
         return NodeApplication.start(
-                WebApplicationType.SERVLET, List.of(PriceBoard.class, Attendance.class), data, properties);
+                WebApplicationType.SERVLET, List.of(PriceBoard.class, MemberLogger.class), data, properties);
     }
 }

@@ -1,8 +1,12 @@
 package io.barrel.p2p.spring.boot.example;
 
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.P2pEvent;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.net.URL;
@@ -36,6 +40,18 @@ class EventsPageTests {
         }
 
         assertThat(listed).isEqualTo(events);
+    }
+
+    /** A listener for {@code P2pEvent} misses the others, so the page must keep them apart. */
+    @Test
+    void eventsAreListedUnderTheTypeThatReceivesThem() throws IOException {
+        Page page = Page.of("reference/events.md");
+        Map<Boolean, List<String>> isP2pEvent = events().stream()
+                .collect(partitioningBy(P2pEvent.class::isAssignableFrom, mapping(Class::getSimpleName, toList())));
+
+        assertThat(page.column("Subtypes of `P2pEvent`", 0)).containsExactlyInAnyOrderElementsOf(isP2pEvent.get(true));
+        assertThat(page.column("Other subtypes of `NodeEvent`", 0))
+                .containsExactlyInAnyOrderElementsOf(isP2pEvent.get(false));
     }
 
     /** Of all packages of the core, without its tests. */

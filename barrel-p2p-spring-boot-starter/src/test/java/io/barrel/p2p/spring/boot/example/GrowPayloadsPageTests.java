@@ -50,15 +50,15 @@ class GrowPayloadsPageTests {
     static Stream<Row> rows() {
         Item plain = new Item("tea");
         return Stream.of(
-                Row.of("a field is added", new MoreItem("tea", 1, true, "x", Optional.of("y")), plain),
-                Row.of("a field is added", plain, new MoreItem("tea", 0, false, null, Optional.empty())),
-                Row.of("a field is removed", plain, new MoreItem("tea", 0, false, null, Optional.empty())),
-                Row.of("a field is removed", new MoreItem("tea", 1, true, "x", Optional.of("y")), plain),
-                Row.of("a field is renamed", new Named("tea"), new Item(null)),
-                Row.of("a field is renamed", plain, new Named(null)),
-                Row.of("a field is renamed", plain, new Aliased("tea")),
+                Row.of("add a field", new MoreItem("tea", 1, true, "x", Optional.of("y")), plain),
+                Row.of("add a field", plain, new MoreItem("tea", 0, false, null, Optional.empty())),
+                Row.of("remove a field", plain, new MoreItem("tea", 0, false, null, Optional.empty())),
+                Row.of("remove a field", new MoreItem("tea", 1, true, "x", Optional.of("y")), plain),
+                Row.of("rename a field", new Named("tea"), new Item(null)),
+                Row.of("rename a field", plain, new Named(null)),
+                Row.of("rename a field", plain, new Aliased("tea")),
                 Row.of(
-                        "an enum gets a value",
+                        "add an enum value",
                         new NewSizes(
                                 NewSize.HUGE,
                                 NewSize.HUGE,
@@ -66,28 +66,28 @@ class GrowPayloadsPageTests {
                                 Map.of(NewSize.HUGE, 1)),
                         new Sizes(null, SizeOrOther.OTHER, Set.of(Size.SMALL), Map.of())),
                 Row.of(
-                        "an enum gets a value",
+                        "add an enum value",
                         new Sizes(Size.SMALL, SizeOrOther.SMALL, Set.of(Size.SMALL), Map.of(Size.SMALL, 1)),
                         new NewSizes(NewSize.SMALL, NewSize.SMALL, List.of(NewSize.SMALL), Map.of(NewSize.SMALL, 1))),
                 Row.of(
-                        "an interface with `@JsonTypeInfo` gets a subtype",
+                        "add a `@JsonTypeInfo` subtype",
                         new NewPaid(new Cheque(1), List.of(new Cheque(1), new NewCard(7))),
                         new Paid(null, List.of(new Card(7)))),
                 Row.of(
-                        "an interface with `@JsonTypeInfo` gets a subtype",
+                        "add a `@JsonTypeInfo` subtype",
                         new Paid(new Card(7), List.of(new Card(7))),
                         new NewPaid(new NewCard(7), List.of(new NewCard(7)))),
-                Row.of("a number may have decimals", new Decimal(2.5), new Whole(2)),
-                Row.of("a number may have decimals", new Whole(2), new Decimal(2)),
-                Row.refused("a number may be larger", new Large(3_000_000_000L), Whole.class),
-                Row.of("a number may be larger", new Large(3), new Whole(3)),
-                Row.of("a number may be larger", new Whole(3), new Large(3)),
-                Row.refused("a value becomes a list", new Items(List.of("tea")), Item.class),
-                Row.of("a value becomes a list", plain, new Items(List.of("tea"))),
-                Row.of("a field becomes required", new Required("tea", "fast"), plain),
-                Row.refused("a field becomes required", plain, Required.class),
-                Row.refused("a field gets an incompatible type", plain, Nested.class),
-                Row.refused("a field gets an incompatible type", new Nested(new Whole(3)), Item.class));
+                Row.of("allow decimals", new Decimal(2.5), new Whole(2)),
+                Row.of("allow decimals", new Whole(2), new Decimal(2)),
+                Row.refused("widen a number", new Large(3_000_000_000L), Whole.class),
+                Row.of("widen a number", new Large(3), new Whole(3)),
+                Row.of("widen a number", new Whole(3), new Large(3)),
+                Row.refused("turn a value into a list", new Items(List.of("tea")), Item.class),
+                Row.of("turn a value into a list", plain, new Items(List.of("tea"))),
+                Row.of("make a field required", new Required("tea", "fast"), plain),
+                Row.refused("make a field required", plain, Required.class),
+                Row.refused("change to an incompatible type", plain, Nested.class),
+                Row.refused("change to an incompatible type", new Nested(new Whole(3)), Item.class));
     }
 
     @ParameterizedTest
@@ -104,7 +104,7 @@ class GrowPayloadsPageTests {
 
     @Test
     void everyRowOfThePageIsTried() throws IOException {
-        assertThat(Page.of("how-to/grow-payloads.md").rows("What the other release reads"))
+        assertThat(Page.of("how-to/grow-payloads.md").rows("Compatible changes"))
                 .extracting(row -> row.get(0))
                 .containsExactlyElementsOf(rows().map(Row::change).distinct().toList());
     }

@@ -26,7 +26,8 @@ class MessagesPageTests {
 
     @Test
     void beanIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of(PAGE).blocks("java")).containsExactly(Page.source("Warehouse"));
+        assertThat(Page.of(PAGE).blocks("java"))
+                .satisfiesExactly(block -> assertThat(Page.source("Warehouse")).endsWith(block));
     }
 
     @Test

@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 @Component
 class Photos {
 
-    private static final long LONGEST = 100_000_000;
+    private static final long MAX_BYTES = 100_000_000;
 
     private final FileTransfer files;
 
@@ -20,8 +20,8 @@ class Photos {
         this.files = files;
         files.accept(
                 "photos",
-                directory.resolve("arriving"),
-                LONGEST,
+                directory.resolve("incoming"),
+                MAX_BYTES,
                 photo -> Files.move(
                         photo.path(),
                         Files.createTempDirectory(directory, "photo").resolve("content")));

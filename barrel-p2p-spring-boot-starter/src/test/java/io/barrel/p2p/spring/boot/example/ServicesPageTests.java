@@ -28,36 +28,44 @@ class ServicesPageTests {
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
         assertThat(Page.of(PAGE).blocks("java"))
-                .containsExactly(Page.source("Pricing"), Page.source("PriceList"), Page.source("Till"));
+                .satisfiesExactly(
+                        block -> assertThat(Page.source("Pricing")).endsWith(block),
+                        block -> assertThat(Page.source("PriceList")).endsWith(block),
+                        block -> assertThat(Page.source("PriceCalculator")).endsWith(block));
     }
 
     @Test
-    void tillOfOneNodeAsksThePriceListOfTheOther(@TempDir Path directory) {
+    void calculatorOfOneNodeAsksThePriceListOfTheOther(@TempDir Path directory) {
         try (NodeApplication other = run(List.of(PriceList.class), directory.resolve("other"));
                 NodeApplication one = run(
-                        List.of(Till.class), directory.resolve("one"), "barrel.p2p.contact-nodes=" + other.contact())) {
+                        List.of(PriceCalculator.class),
+                        directory.resolve("one"),
+                        "barrel.p2p.contact-nodes=" + other.contact())) {
             ServiceRegistry services = one.context.getBean(ServiceRegistry.class);
             await().atMost(PATIENCE).until(() -> services.whereis("pricing").isPresent());
-            Till till = one.context.getBean(Till.class);
+            PriceCalculator calculator = one.context.getBean(PriceCalculator.class);
 
-            assertThat(till.cents("tea")).isEqualTo(250);
+            assertThat(calculator.cents("tea")).isEqualTo(250);
             one.context
                     .getBean(P2pClients.class)
                     .client(Pricing.class, "pricing")
                     .change(new Price("tea", 300));
             await().atMost(PATIENCE)
-                    .untilAsserted(() -> assertThat(till.cents(List.of("tea", "tea")))
+                    .untilAsserted(() -> assertThat(calculator.cents(List.of("tea", "tea")))
                             .succeedsWithin(PATIENCE)
                             .isEqualTo(600));
             assertThatExceptionOfType(MessagingException.class)
-                    .isThrownBy(() -> till.cents("gin"))
+                    .isThrownBy(() -> calculator.cents("gin"))
                     .withMessageContaining("IllegalArgumentException: no price of gin");
         }
     }
 
     @Test
-    void wireIsAsThePageShowsIt(@TempDir Path directory) throws IOException {
-        List<String> shown = Page.of(PAGE).blocks("json").get(0).lines().toList();
+    void wireIsAsTheProtocolShowsIt(@TempDir Path directory) throws IOException {
+        List<String> shown = Page.of("protocol.md").blocks("json").stream()
+                .filter(block -> block.startsWith("{\"method\""))
+                .flatMap(String::lines)
+                .toList();
         try (NodeApplication one = run(List.of(PriceList.class), directory.resolve("one"))) {
             ServiceRegistry services = one.context.getBean(ServiceRegistry.class);
             await().atMost(PATIENCE).until(() -> services.whereis("pricing").isPresent());

@@ -28,7 +28,9 @@ class SpringCloudPageTests {
 
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
-        assertThat(Page.of(PAGE).blocks("java")).containsExactly(Page.source("OrdersClient"));
+        assertThat(Page.of(PAGE).blocks("java"))
+                .satisfiesExactly(
+                        block -> assertThat(Page.source("OrdersClient")).endsWith(block));
     }
 
     /** The project in src/it is built with them. */

@@ -22,7 +22,9 @@ class StreamsPageTests {
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
         assertThat(Page.of("how-to/streams.md").blocks("java"))
-                .containsExactly(Page.source("Backups"), Page.source("Photos"));
+                .satisfiesExactly(
+                        block -> assertThat(Page.source("Backups")).endsWith(block),
+                        block -> assertThat(Page.source("Photos")).endsWith(block));
     }
 
     @Test

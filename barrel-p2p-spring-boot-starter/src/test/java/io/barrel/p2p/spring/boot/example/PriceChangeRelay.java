@@ -5,11 +5,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 @Component
-class PriceNews {
+class PriceChangeRelay {
 
     private final P2pTemplate template;
 
-    PriceNews(P2pTemplate template) {
+    PriceChangeRelay(P2pTemplate template) {
         this.template = template;
     }
 

@@ -8,14 +8,14 @@ import java.util.concurrent.CompletionStage;
 import org.springframework.stereotype.Component;
 
 @Component
-class Till {
+class PriceCalculator {
 
     private final Pricing nearest;
-    private final Pricing inTurn;
+    private final Pricing balanced;
 
-    Till(P2pClients clients) {
+    PriceCalculator(P2pClients clients) {
         nearest = clients.client(Pricing.class, "pricing");
-        inTurn = clients.client(Pricing.class, "pricing", Duration.ofSeconds(2), InstanceChoice.roundRobin());
+        balanced = clients.client(Pricing.class, "pricing", Duration.ofSeconds(2), InstanceChoice.roundRobin());
     }
 
     int cents(String item) {
@@ -23,7 +23,7 @@ class Till {
     }
 
     CompletionStage<Integer> cents(List<String> items) {
-        return inTurn.prices(items)
+        return balanced.prices(items)
                 .thenApply(
                         prices -> prices.stream().mapToInt(Pricing.Price::cents).sum());
     }

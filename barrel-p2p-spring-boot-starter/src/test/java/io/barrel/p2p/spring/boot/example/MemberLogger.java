@@ -11,19 +11,19 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 @Component
-class Attendance {
+class MemberLogger {
 
-    private static final Logger log = LoggerFactory.getLogger(Attendance.class);
+    private static final Logger log = LoggerFactory.getLogger(MemberLogger.class);
 
     private final Roster roster;
 
-    Attendance(Roster roster) {
+    MemberLogger(Roster roster) {
         this.roster = roster;
     }
 
     @EventListener
     void on(MemberUp event) {
-        log.info("{} is here, {} are alive", event.node(), roster.count(MemberStatus.ALIVE));
+        log.info("{} is up, {} members are alive", event.node(), roster.count(MemberStatus.ALIVE));
     }
 
     @EventListener
@@ -33,6 +33,6 @@ class Attendance {
 
     @EventListener
     void on(MemberDown event) {
-        log.info("{} {}", event.node(), event.left() ? "left" : "is gone");
+        log.info("{} {}", event.node(), event.left() ? "left" : "failed");
     }
 }
