@@ -114,18 +114,18 @@ public final class StoreStatus {
     /** Binds its meters. */
     public void bindTo(MeterRegistry registry) {
         Gauge.builder(PREFIX + "entries", this, StoreStatus::entries)
-                .description("Entries on the disk of this node")
+                .description("Entries on disk")
                 .register(registry);
         Gauge.builder(PREFIX + "size", this, StoreStatus::bytes)
-                .description("Size of these entries on disk")
+                .description("Size of the entries on disk")
                 .baseUnit("bytes")
                 .register(registry);
         writes.add(Timer.builder(PREFIX + "write")
-                .description("Time until a batch of changes was on disk")
+                .description("Time until a batch of changes is durable")
                 .register(registry));
         for (Reason reason : Reason.values()) {
             FunctionCounter.builder(PREFIX + "failures", count(reason), LongAdder::sum)
-                    .description("Failed attempts to write changes, and callers that were refused")
+                    .description("Failed and refused writes to disk")
                     .tag("reason", reason.word())
                     .register(registry);
         }

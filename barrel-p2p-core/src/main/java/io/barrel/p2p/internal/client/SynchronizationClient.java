@@ -85,24 +85,24 @@ public final class SynchronizationClient implements Synchronization, Capability 
     @Override
     public void bindTo(MeterRegistry registry) {
         for (SyncState state : SyncState.values()) {
-            gauge("sync.state", "1 for the state of the synchronization, else 0", of -> of.state() == state ? 1 : 0)
+            gauge("sync.state", "1 for the current synchronization state, else 0", of -> of.state() == state ? 1 : 0)
                     .tag("state", state.word())
                     .register(registry);
         }
-        gauge("sync.progress", "How far the synchronization is, from 0 to 1", SyncStatus::progress)
+        gauge("sync.progress", "Synchronization progress, from 0 to 1", SyncStatus::progress)
                 .register(registry);
-        gauge("replica.tombstones", "Removed keys and finished reminders that are remembered", SyncStatus::tombstones)
+        gauge("replica.tombstones", "Tombstones of removed keys and finished reminders", SyncStatus::tombstones)
                 .register(registry);
-        gauge("replica.horizon", "Age of the newest tombstone that was dropped", this::horizonSeconds)
+        gauge("replica.horizon", "Age of the newest purged tombstone", this::horizonSeconds)
                 .baseUnit("seconds")
                 .register(registry);
-        gauge("replica.memory.used", "Heap taken by maps, reminders and jobs", SyncStatus::bytes)
+        gauge("replica.memory.used", "Heap used by maps, reminders and jobs", SyncStatus::bytes)
                 .baseUnit("bytes")
                 .register(registry);
-        gauge("replica.memory.max", "Heap that they may take", SyncStatus::maxBytes)
+        gauge("replica.memory.max", "Heap limit for maps, reminders and jobs", SyncStatus::maxBytes)
                 .baseUnit("bytes")
                 .register(registry);
-        gauge("replica.set.aside", "Entries moved to a file of their own since the start", SyncStatus::setAside)
+        gauge("replica.set.aside", "Stale entries moved to a file since startup", SyncStatus::setAside)
                 .register(registry);
     }
 

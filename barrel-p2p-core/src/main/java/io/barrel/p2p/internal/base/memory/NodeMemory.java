@@ -121,12 +121,12 @@ public final class NodeMemory {
 
     private static void bind(MeterRegistry registry, String kind, Supplier<Number> used, long max) {
         Gauge.builder("barrel.p2p.memory.used", used)
-                .description("Memory taken by messages and broadcasts that wait, are handled or are kept")
+                .description("Heap used by messages and broadcasts")
                 .baseUnit("bytes")
                 .tag("kind", kind)
                 .register(registry);
         Gauge.builder("barrel.p2p.memory.max", () -> max)
-                .description("Memory that they may take")
+                .description("Heap limit for messages and broadcasts")
                 .baseUnit("bytes")
                 .tag("kind", kind)
                 .register(registry);

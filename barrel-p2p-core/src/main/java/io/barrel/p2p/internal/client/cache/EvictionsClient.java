@@ -245,21 +245,9 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        counter(
-                registry,
-                "evictions",
-                sentCount,
-                "Evictions that this node sent to others, and that it got from them",
-                "origin",
-                "here");
-        counter(
-                registry,
-                "evictions",
-                receivedCount,
-                "Evictions that this node sent to others, and that it got from them",
-                "origin",
-                "elsewhere");
-        counter(registry, "emptied", missed, "Times all caches were emptied, because evictions may have been missed");
+        counter(registry, "evictions", sentCount, "Cache evictions sent and received", "origin", "here");
+        counter(registry, "evictions", receivedCount, "Cache evictions sent and received", "origin", "elsewhere");
+        counter(registry, "emptied", missed, "Times all caches were cleared after possibly missed evictions");
     }
 
     private static void counter(

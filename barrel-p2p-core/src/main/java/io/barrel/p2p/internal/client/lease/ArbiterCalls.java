@@ -184,7 +184,7 @@ public final class ArbiterCalls {
 
     void bindTo(MeterRegistry registry) {
         results.forEach((result, count) -> FunctionCounter.builder("barrel.p2p.lease.requests", count, LongAdder::sum)
-                .description("Requests to the arbiter of leases, by result")
+                .description("Lease requests, by result")
                 .tag("result", result.name().toLowerCase(Locale.ROOT))
                 .register(registry));
     }

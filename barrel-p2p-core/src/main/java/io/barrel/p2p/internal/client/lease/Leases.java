@@ -187,7 +187,7 @@ public final class Leases implements Capability {
                         "barrel.p2p.lease.held",
                         keepers,
                         all -> all.stream().filter(LeaseKeeper::isHeld).count())
-                .description("Leases of elections and jobs that this node holds")
+                .description("Leases held by this node")
                 .register(registry);
     }
 

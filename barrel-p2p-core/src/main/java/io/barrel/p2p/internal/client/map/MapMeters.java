@@ -23,13 +23,13 @@ final class MapMeters {
 
     void bindTo(MeterRegistry registry) {
         Gauge.builder(PREFIX + "entries", maps, all -> sum(all.get(), MapStatus::entries))
-                .description("Keys of all maps that have a value")
+                .description("Entries in all maps")
                 .register(registry);
         Gauge.builder(PREFIX + "hidden", maps, all -> sum(all.get(), MapStatus::hidden))
-                .description("Keys of all maps whose values this version does not understand")
+                .description("Map entries that only a later release can read")
                 .register(registry);
         full.add(Counter.builder(PREFIX + "full")
-                .description("Writes of this node that were refused because a map is full")
+                .description("Map writes refused for lack of capacity")
                 .register(registry));
     }
 

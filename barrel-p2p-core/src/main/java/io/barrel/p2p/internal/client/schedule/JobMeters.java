@@ -17,7 +17,7 @@ final class JobMeters {
     private final RunMeters runs;
 
     JobMeters(Supplier<List<JobStatus>> jobs, ActiveRuns active) {
-        this.runs = new RunMeters(PREFIX, "Runs of jobs on this node", active);
+        this.runs = new RunMeters(PREFIX, "Job runs on this node", active);
         this.jobs = jobs;
     }
 

@@ -15,7 +15,7 @@ final class ReminderMeters {
     private final RunMeters runs;
 
     ReminderMeters(ToLongFunction<ReminderCondition> count, ActiveRuns active) {
-        this.runs = new RunMeters(PREFIX, "Calls of handlers of reminders on this node", active);
+        this.runs = new RunMeters(PREFIX, "Reminder runs on this node", active);
         this.count = count;
     }
 

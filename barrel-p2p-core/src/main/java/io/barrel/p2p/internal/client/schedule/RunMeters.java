@@ -45,10 +45,10 @@ final class RunMeters {
                             .register(registry));
         }
         Timer late = Timer.builder(prefix + "late")
-                .description("How long after its time an occurrence began on this node")
+                .description("Start delay of first attempts on this node")
                 .register(registry);
         Gauge.builder(prefix + "overrunning", active, ActiveRuns::overrunning)
-                .description(description + " that take too long or ignore their interrupt")
+                .description(description + " that take too long or ignore an interrupt")
                 .register(registry);
         registries.add(new Timers(late, runs));
     }

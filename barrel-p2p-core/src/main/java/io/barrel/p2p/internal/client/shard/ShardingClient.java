@@ -107,8 +107,8 @@ public final class ShardingClient implements Sharding, Capability {
         gauge(registry, "active", JoinedGroup::active);
         gauge(registry, "acquiring", JoinedGroup::acquiring);
         gauge(registry, "failed", group -> group.failed().size());
-        total(registry, "held", "Partitions that this node has", ShardStatus::held);
-        total(registry, "moving", "Partitions in the cluster that their owner is to hand over", ShardStatus::moving);
+        total(registry, "held", "Partitions held by this node", ShardStatus::held);
+        total(registry, "moving", "Partitions in the cluster awaiting handover", ShardStatus::moving);
         total(registry, "unowned", "Partitions in the cluster without an owner", ShardStatus::unowned);
     }
 
@@ -117,7 +117,7 @@ public final class ShardingClient implements Sharding, Capability {
                         "barrel.p2p.shard.partitions",
                         live,
                         all -> all.stream().mapToInt(count).sum())
-                .description("Partitions of shards on this node, by state")
+                .description("Partitions on this node, by state")
                 .tag("state", state)
                 .register(registry);
     }

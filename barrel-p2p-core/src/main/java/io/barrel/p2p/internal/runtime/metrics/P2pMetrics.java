@@ -80,30 +80,34 @@ public final class P2pMetrics implements MeterBinder {
         bindPaths(registry);
         statistics.streams.bindTo(registry);
         bindMigrations(registry);
-        counter(registry, "events.dropped", statistics.eventsDropped, "Events lost because the queue was full");
+        counter(registry, "events.dropped", statistics.eventsDropped, "Events dropped because listeners were too slow");
     }
 
     private void bindMembership(MeterRegistry registry) {
         for (String each : states) {
             Gauge.builder(PREFIX + "node.state", state, now -> now.get().equals(each) ? 1 : 0)
-                    .description("1 for what the node is doing, 0 for the other states")
+                    .description("1 for the current state of the node, otherwise 0")
                     .tag("state", each)
                     .register(registry);
         }
-        counter(registry, "hyparview.peer.up", statistics.peersUp, "Peers that entered the active view");
+        counter(registry, "hyparview.peer.up", statistics.peersUp, "Neighbours added to the active view");
         for (DownReason reason : DownReason.values()) {
             counter(
                     registry,
                     "hyparview.peer.down",
                     statistics.down(reason),
-                    "Peers that left the active view",
+                    "Neighbours removed from the active view",
                     "reason",
                     reason.word());
         }
-        counter(registry, "hyparview.joined", statistics.joined, "Times this node joined an overlay");
-        counter(registry, "hyparview.left", statistics.left, "Times this node left the overlay on request");
-        counter(registry, "hyparview.shuffle", statistics.shuffles, "Shuffle periods that passed");
-        counter(registry, "hyparview.pending.timeout", statistics.pendingTimeouts, "Proposals not answered in time");
+        counter(registry, "hyparview.joined", statistics.joined, "Times this node joined the cluster");
+        counter(registry, "hyparview.left", statistics.left, "Times this node left the cluster on request");
+        counter(registry, "hyparview.shuffle", statistics.shuffles, "Elapsed shuffle periods");
+        counter(
+                registry,
+                "hyparview.pending.timeout",
+                statistics.pendingTimeouts,
+                "Join and neighbour requests that timed out");
         view(registry, "active", now -> now.active().size());
         view(registry, "passive", now -> now.passive().size());
     }
@@ -124,50 +128,54 @@ public final class P2pMetrics implements MeterBinder {
     }
 
     private static void message(MeterRegistry registry, MessageType type, String outcome, LongAdder count) {
-        counter(registry, "messages", count, "Frames received", "type", type.word(), "outcome", outcome);
+        counter(registry, "messages", count, "Protocol messages received", "type", type.word(), "outcome", outcome);
     }
 
     private void bindGossip(MeterRegistry registry) {
-        counter(registry, "plumtree.gossip.sent", statistics.gossipSent, "Broadcasts sent in full to a peer");
-        counter(registry, "plumtree.gossip.received", statistics.gossipReceived, "Broadcasts received in full");
+        counter(registry, "plumtree.gossip.sent", statistics.gossipSent, "Broadcasts sent to a neighbour");
+        counter(
+                registry,
+                "plumtree.gossip.received",
+                statistics.gossipReceived,
+                "Broadcasts received, including duplicates");
         counter(
                 registry,
                 "plumtree.ihave.sent",
                 statistics.ihaveSent,
-                "Announcements sent, each of up to 256 broadcasts");
-        counter(registry, "plumtree.graft.sent", statistics.graftSent, "Peers asked for broadcasts in full");
-        counter(registry, "plumtree.prune.sent", statistics.pruneSent, "Peers asked for announcements only");
-        counter(registry, "plumtree.dropped", statistics.gossipDropped, "Broadcasts a subscriber was too slow for");
+                "Announcements sent, each of up to 256 broadcast IDs");
+        counter(registry, "plumtree.graft.sent", statistics.graftSent, "Requests sent for full broadcasts");
+        counter(registry, "plumtree.prune.sent", statistics.pruneSent, "Requests sent for announcements only");
+        counter(registry, "plumtree.dropped", statistics.gossipDropped, "Broadcasts dropped for slow listeners");
     }
 
-    private static final String RELAYED = "Packets of links over other nodes that were sent on";
+    private static final String RELAYED = "Packets of relayed links";
 
     private void bindMessaging(MeterRegistry registry) {
-        counter(registry, "dist.gc.reap", statistics.channelsReaped, "Links closed because they were not needed");
+        counter(registry, "dist.gc.reap", statistics.channelsReaped, "Unused links closed");
         counter(
                 registry,
                 "router.request.dropped",
                 statistics.routeRequestsDropped,
-                "Requests for routes that were dropped because too many were under way");
+                "Route lookups dropped because too many were in flight");
         counter(
                 registry,
                 "service.proxy.cast.dropped",
                 statistics.castsDropped,
-                "Messages refused because too many were on their way to the same node over others");
+                "Relayed one-way messages refused because too many were in flight");
         counter(registry, "relay.packets", statistics.packetsRelayed, RELAYED, "outcome", "ok");
         counter(registry, "relay.packets", statistics.packetsDropped, RELAYED, "outcome", "dropped");
         statistics.requests.addListener(new RequestTimers(registry));
     }
 
     private void bindRoster(MeterRegistry registry) {
-        statistics.suspicions.forEach((reason, count) -> counter(
-                registry, "roster.suspicions", count, "Times a member became suspect", "reason", reason.word()));
+        statistics.suspicions.forEach((reason, count) ->
+                counter(registry, "roster.suspicions", count, "Suspicions of members", "reason", reason.word()));
         for (ReplicaPolicy.Refusal refusal : ReplicaPolicy.Refusal.values()) {
             counter(
                     registry,
                     "refused",
                     statistics.refused(refusal),
-                    "News of other members that was refused",
+                    "Refused updates from other members",
                     "refusal",
                     refusal.label());
         }
@@ -178,7 +186,7 @@ public final class P2pMetrics implements MeterBinder {
             for (boolean ok : new boolean[] {true, false}) {
                 FunctionCounter.builder(
                                 PREFIX + "dist.auth.attempts", authStatistics, counts -> attempts(counts, incoming, ok))
-                        .description("Handshakes ended")
+                        .description("Handshakes, by role and outcome")
                         .tags("role", role(incoming), "outcome", outcome(ok))
                         .register(registry);
             }
@@ -187,7 +195,7 @@ public final class P2pMetrics implements MeterBinder {
             if (failure != AuthFailure.SELF) {
                 FunctionCounter.builder(
                                 PREFIX + "dist.auth.failures", authStatistics, counts -> counts.failures(failure))
-                        .description("Handshakes failed")
+                        .description("Failed handshakes, by reason")
                         .tag("reason", failure.word())
                         .register(registry);
             }
@@ -204,7 +212,7 @@ public final class P2pMetrics implements MeterBinder {
             return;
         }
         Timer.builder(PREFIX + "dist.auth.duration")
-                .description("Duration of handshakes, from the QUIC connection to their end")
+                .description("Duration of authentication handshakes")
                 .publishPercentileHistogram()
                 .tags("role", role(report.incoming()), "outcome", outcome(report.failure() == null))
                 .register(registry)
@@ -216,7 +224,7 @@ public final class P2pMetrics implements MeterBinder {
         bytes(registry, "transport.received", "UDP payload received", TransportStatistics::bytesReceived);
         FunctionCounter.builder(
                         PREFIX + "transport.cpu", transport, now -> now.get().loopNanos() / 1e9)
-                .description("Processor time of the network thread")
+                .description("CPU time of the network thread")
                 .baseUnit("seconds")
                 .register(registry);
         connections(registry, "active", () -> count(true));
@@ -226,13 +234,13 @@ public final class P2pMetrics implements MeterBinder {
                         PREFIX + "streams.preamble.dropped",
                         transport,
                         now -> now.get().preambleDropped())
-                .description("Streams refused for their preamble")
+                .description("QUIC streams refused for their preamble")
                 .register(registry);
         FunctionCounter.builder(
                         PREFIX + "transport.frames.malformed",
                         transport,
                         now -> now.get().framesMalformed())
-                .description("Invalid frames, refused together with their link")
+                .description("Invalid frames, which close their link")
                 .register(registry);
         FunctionCounter.builder(
                         PREFIX + "transport.handshakes.shed",
@@ -256,7 +264,7 @@ public final class P2pMetrics implements MeterBinder {
                         PREFIX + "path.packets.lost",
                         transport,
                         now -> now.get().packetsLost())
-                .description("Packets of links that the peer did not confirm in time")
+                .description("Packets not acknowledged in time")
                 .register(registry);
     }
 
@@ -268,7 +276,7 @@ public final class P2pMetrics implements MeterBinder {
     }
 
     private static void migrations(MeterRegistry registry, String outcome, LongAdder count) {
-        counter(registry, "dist.migrate", count, "Attempts to move a link to another port", "outcome", outcome);
+        counter(registry, "dist.migrate", count, "Attempts to migrate a link to another port", "outcome", outcome);
     }
 
     private void roundTrip(MeterRegistry registry, String path, ToLongFunction<long[]> choice) {

@@ -45,7 +45,7 @@ final class RequestTimers implements RequestStatistics.Listener {
 
     private Timer register(String kind, String outcome) {
         return Timer.builder("barrel.p2p.request.duration")
-                .description("Time until a message arrived, the reply to a request arrived, or either failed")
+                .description("Time until delivery, reply or failure")
                 .publishPercentileHistogram()
                 .tags("kind", kind, "outcome", outcome)
                 .register(registry);

@@ -27,7 +27,7 @@ public enum SharedLimit {
     public static void bindTo(MeterRegistry registry, ToDoubleFunction<SharedLimit> utilization) {
         for (SharedLimit limit : values()) {
             Gauge.builder("barrel.p2p.limit.used", limit, utilization)
-                    .description("How much of a limit is taken, from 0 to 1")
+                    .description("Utilization of a limit, from 0 to 1")
                     .tag("limit", limit.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }

@@ -19,14 +19,14 @@ public final class SharedStoreMeters {
                 .description("1 if the last write to the database and the last reconciliation succeeded, else 0")
                 .register(registry);
         Gauge.builder(PREFIX + "pending", view, of -> of.backlog().rows())
-                .description("Changes of this node that the database does not have yet")
+                .description("Local changes not yet in the database")
                 .register(registry);
         Gauge.builder(PREFIX + "lag", view, of -> of.backlog().lagMillis(clock.millis()) / 1_000.0)
-                .description("Age of the oldest of these changes")
+                .description("Age of the oldest change not yet in the database")
                 .baseUnit("seconds")
                 .register(registry);
         FunctionCounter.builder(PREFIX + "failures", view, SharedStoreView::failures)
-                .description("Calls of the database that failed or timed out, and callers that were refused")
+                .description("Failed database calls and refused writes")
                 .register(registry);
         FunctionCounter.builder(PREFIX + "set.aside", view, SharedStoreView::setAside)
                 .description("Rows that were set aside because the database was older than the tombstones")

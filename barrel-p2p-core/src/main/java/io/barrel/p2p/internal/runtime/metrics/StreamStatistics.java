@@ -67,13 +67,13 @@ public final class StreamStatistics {
 
     void bindTo(MeterRegistry registry) {
         Gauge.builder(PREFIX + "open", open, AtomicInteger::get)
-                .description("Streams that are open, at whichever end")
+                .description("Open streams")
                 .register(registry);
-        counter(registry, "ended", complete, "Streams that have ended", "outcome", "ok");
+        counter(registry, "ended", complete, "Ended streams, by outcome", "outcome", "ok");
         failed.forEach((failure, count) ->
-                counter(registry, "ended", count, "Streams that have ended", "outcome", failure.word()));
-        counter(registry, "bytes", sent, "Bytes of streams that were sent and received", "direction", "sent");
-        counter(registry, "bytes", received, "Bytes of streams that were sent and received", "direction", "received");
+                counter(registry, "ended", count, "Ended streams, by outcome", "outcome", failure.word()));
+        counter(registry, "bytes", sent, "Stream bytes, including retransmissions", "direction", "sent");
+        counter(registry, "bytes", received, "Stream bytes, including retransmissions", "direction", "received");
     }
 
     private static void counter(

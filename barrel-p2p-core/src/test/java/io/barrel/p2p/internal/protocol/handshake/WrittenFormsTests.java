@@ -21,21 +21,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every format and value that people write, in the forms in which editors, spreadsheets and secrets keep it: docs/reference/written-forms.md. */
+/** Every format and value that people write, in the forms in which editors, spreadsheets and secrets keep it: docs/reference/configuration.md. */
 class WrittenFormsTests {
 
     private static final NodeId NODE = NodeId.of("orders@host-1");
+
+    private static final Set<String> REFUSED_IN_PEM = Set.of("quotes", "comma behind");
 
     /** What reads something that people wrote, and says what it understood. */
     private interface Reader {
@@ -152,27 +153,17 @@ class WrittenFormsTests {
     }
 
     @Test
-    void pageSaysWhatEachFormIsReadAs() throws IOException {
-        List<Format> formats = formats();
-        Map<Format, String> clean = new HashMap<>();
-        for (Format format : formats) {
-            clean.put(format, format.reader().read(format.clean().getBytes(UTF_8)));
-        }
-        List<String> rows = new ArrayList<>();
-        rows.add("| Saved or pasted with | "
-                + formats.stream().map(Format::name).collect(Collectors.joining(" | ")) + " |");
-        rows.add("|---|" + "---|".repeat(formats.size()));
-        for (Map.Entry<String, Function<String, byte[]>> form : forms().entrySet()) {
-            StringBuilder row = new StringBuilder("| " + form.getKey() + " |");
-            for (Format format : formats) {
-                String result = result(format, form.getValue(), requireNonNull(clean.get(format)));
-                row.append(' ').append(result).append(" |");
-            }
-            rows.add(row.toString());
-        }
+    void everyFormIsReadExceptQuotesAndCommasInPem() throws IOException {
+        for (Format format : formats()) {
+            String clean = format.reader().read(format.clean().getBytes(UTF_8));
+            for (Map.Entry<String, Function<String, byte[]>> form : forms().entrySet()) {
+                boolean refused = format.name().endsWith("PEM") && REFUSED_IN_PEM.contains(form.getKey());
 
-        assertThat(Files.readString(Path.of("..", "docs", "reference", "written-forms.md")))
-                .contains(String.join("\n", rows) + "\n");
+                assertThat(result(format, form.getValue(), clean))
+                        .as("%s with %s", format.name(), form.getKey())
+                        .isEqualTo(refused ? "refused" : "read");
+            }
+        }
     }
 
     private static String result(Format format, Function<String, byte[]> form, String clean) throws IOException {

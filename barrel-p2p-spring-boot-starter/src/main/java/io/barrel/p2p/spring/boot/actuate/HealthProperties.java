@@ -5,11 +5,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * When the node is healthy.
+ * Properties of the health indicator.
  *
- * @param minimumPeers Number of active peers below which the node is out of service; peers that left in order still count. With 0 a single node is
- *     up.
- * @param isolated Health of a node whose peers have all fallen silent, as in a network partition: down, or up to keep serving alone.
+ * @param minimumPeers Number of neighbours below which health is OUT_OF_SERVICE. Neighbours known to have stopped still
+ *     count.
+ * @param isolated Health when all neighbours are silent, as in a network partition. Use up to keep serving alone.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".health")
 public record HealthProperties(
@@ -18,9 +18,9 @@ public record HealthProperties(
 
     /** The health of an isolated node. */
     public enum Isolated {
-        /** It gets no requests if {@code p2p} is in the readiness group. */
+        /** The node gets no traffic if {@code p2p} is in the readiness group. */
         DOWN,
-        /** It keeps serving, whatever the minimum of peers is. */
+        /** The node keeps serving, regardless of {@code minimum-peers}. */
         UP
     }
 }

@@ -15,16 +15,16 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * How peers are authenticated.
  *
- * @param enabled Whether peers must prove an Ed25519 identity; must be the same on both nodes.
- * @param trustMode What happens to a peer without a pinned key: tofu pins its key on first use, strict refuses the peer.
- * @param handshakeTimeout How long a whole handshake may take.
- * @param timestampWindow How far a peer's clock may differ from this node's.
- * @param keyDir Directory of the Ed25519 identity and the pins. By default keys below the data directory.
- * @param cookieOnlyNodes Nodes that need only the cookie, as name@host, where * may replace the name, the host or both.
- * @param maxPins Largest number of pinned keys.
- * @param keySuccession What happens to a peer whose new key is signed by the pinned one: accept pins the new key instead, reject refuses
- *     the peer. By default accept if trust-mode is tofu, reject if it is strict.
- * @param revokers Fingerprints of the keys whose revocations this node honours, in addition to its own.
+ * @param enabled Whether peers must prove an Ed25519 identity. Must match on all nodes.
+ * @param trustMode Whether to pin an unknown peer's key on first use (tofu) or refuse the peer (strict).
+ * @param handshakeTimeout Timeout of the whole handshake.
+ * @param timestampWindow Maximum clock skew in a handshake.
+ * @param keyDir Directory for identity and pins. Defaults to "keys" in the data directory.
+ * @param cookieOnlyNodes Nodes that need only the cookie, as name@host; either part may be *.
+ * @param maxPins Maximum number of pins.
+ * @param keySuccession Whether to accept a new key signed by the pinned one. Defaults to accept with tofu, reject with
+ *     strict.
+ * @param revokers Fingerprints of other keys whose revocations this node honours.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".auth")
 public record AuthProperties(

@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * When unused links are closed.
  *
- * @param sweepPeriod Time between two checks for unused links: those to peers outside the active view with nothing in progress.
- * @param minAge Age from which an unused link is closed.
+ * @param sweepPeriod Interval between checks for unused links to non-neighbours.
+ * @param minAge Minimum age for closing an unused link.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".channel-gc")
 public record ChannelGcProperties(

@@ -8,11 +8,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 
 /**
- * Where contacts are looked for, in addition to the contact nodes.
+ * Discovery of seed nodes, in addition to {@code contact-nodes}.
  *
- * @param backends Discovery backends in order: static, file, dns, or the name of a DiscoveryBackend bean.
- * @param dir Directory through which nodes with the file backend find each other. By default the directory discovery below the data
- *     directory, which only this node uses.
+ * @param backends Backends in order: static, file, dns or a DiscoveryBackend bean's name.
+ * @param dir Shared directory of the file backend. Defaults to "discovery" in the data directory.
  * @param staticContacts The static backend.
  * @param dns The DNS backend.
  */
@@ -31,8 +30,8 @@ public record DiscoveryProperties(
     /**
      * The static backend.
      *
-     * @param contacts Contacts of the static backend, in the forms of contact-nodes.
-     * @param file Topology file of the static backend: one contact per line, read again at each look-up.
+     * @param contacts Seed nodes, written like contact-nodes.
+     * @param file Topology file with one seed node per line, reread at each lookup.
      */
     public record Static(
             @DefaultValue List<String> contacts, @Nullable String file) {
@@ -46,8 +45,8 @@ public record DiscoveryProperties(
     /**
      * The DNS backend.
      *
-     * @param names DNS names whose addresses are contacts, as name[:port]; for _service._udp.name SRV records are looked up. Without a
-     *     port, this node's own listen-port is used.
+     * @param names DNS names of seed nodes, as name[:port], or _service._udp.name for SRV records. The port defaults to
+     *     listen-port.
      */
     public record Dns(@DefaultValue List<String> names) {
 

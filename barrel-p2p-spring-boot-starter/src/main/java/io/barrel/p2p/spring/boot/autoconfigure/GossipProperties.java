@@ -10,12 +10,12 @@ import org.springframework.util.unit.DataSize;
 /**
  * Parameters of broadcasts.
  *
- * @param maxBroadcast Largest payload of a broadcast, at most 1MB.
- * @param cacheAge How long a broadcast is kept for nodes that missed it.
- * @param cacheBytes Total size of the broadcasts that are kept for nodes that missed them.
- * @param queueLength Number of broadcasts that may wait for one subscriber; it misses further ones.
- * @param queueBytes Total size of the broadcasts that may wait for one subscriber.
- * @param listenerThreads Number of listeners that may run, and block, at the same time.
+ * @param maxBroadcast Maximum payload of a broadcast.
+ * @param cacheAge How long broadcasts are cached for retransmission.
+ * @param cacheBytes Maximum size of the retransmission cache.
+ * @param queueLength Maximum queued broadcasts per listener; further ones are dropped.
+ * @param queueBytes Maximum size of a listener's queue.
+ * @param listenerThreads Maximum concurrent broadcast listeners.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".gossip")
 public record GossipProperties(

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The leases of exclusive elections and jobs.
  *
- * @param duration How long a lease lasts, and so how long a successor may have to wait after a crash.
+ * @param duration Lease duration. Failover after a crash can take this long.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".lease")
 public record LeaseProperties(@DefaultValue("15s") Duration duration) {}

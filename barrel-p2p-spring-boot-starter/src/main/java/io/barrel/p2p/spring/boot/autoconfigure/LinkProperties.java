@@ -8,12 +8,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How soon a silent peer counts as lost.
+ * Timeouts of links.
  *
- * @param idleTimeout Silence after which a link to an active peer counts as lost.
- * @param redialBound How long a redial of a lost active peer may take. By default five round-trip times, at least 500 ms
- *     and at most 3 s.
- * @param channelIdleTimeout Silence after which a link to any other peer is closed.
+ * @param idleTimeout Silence after which a neighbour's link is lost.
+ * @param redialBound Timeout for reconnecting to a neighbour. Defaults to five round trips, between 500ms and 3s.
+ * @param channelIdleTimeout Silence after which other links are closed.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".link")
 public record LinkProperties(

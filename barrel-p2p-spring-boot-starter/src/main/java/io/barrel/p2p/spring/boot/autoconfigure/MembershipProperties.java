@@ -10,19 +10,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of HyParView.
  *
- * @param activeSize Largest number of peers in the active view, the neighbours of this node.
- * @param passiveSize Largest number of peers in the passive view, which replace lost neighbours.
- * @param arwl Active random walk length: number of hops that the news of a new node travels.
- * @param prwl Passive random walk length: number of hops after which a new node is added to a passive view; at most arwl.
- * @param shuffleLength Number of peers exchanged in a shuffle, including the sender.
- * @param shufflePeriod Time between shuffles.
- * @param maxFailCount Number of failed attempts after which a peer is removed from the passive view.
- * @param baseBackoff Delay after a first failed attempt, doubled after each further one up to 5 minutes.
- * @param passiveMaxAge Age from which an entry of a full passive view may be replaced.
- * @param pendingTimeout How long to wait for the answer to a proposal.
- * @param rotatePeriod Time between two replacements of an active peer by a passive one.
- * @param healPeriod Time between two attempts to dial a lost peer, which reconnects a cluster after a network partition.
- * @param optimize Which peers the active view prefers: none for random ones, rtt for those with a short round-trip time.
+ * @param activeSize Maximum number of neighbours (the active view).
+ * @param passiveSize Maximum number of standby peers (the passive view).
+ * @param arwl Active random walk length: hops that a join travels.
+ * @param prwl Passive random walk length: hops remaining when a joining node enters a passive view.
+ * @param shuffleLength Peers exchanged per shuffle, including the sender.
+ * @param shufflePeriod Interval between shuffles of the passive view.
+ * @param maxFailCount Failed connection attempts before a standby peer is dropped.
+ * @param baseBackoff Initial connection backoff, doubling up to 5 minutes.
+ * @param passiveMaxAge Age at which a standby peer may be replaced.
+ * @param pendingTimeout Timeout of join and neighbour requests.
+ * @param rotatePeriod Interval between replacements of one neighbour.
+ * @param healPeriod Interval between reconnection attempts after a network partition.
+ * @param optimize Whether neighbours are random or chosen by round-trip time.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".membership")
 public record MembershipProperties(

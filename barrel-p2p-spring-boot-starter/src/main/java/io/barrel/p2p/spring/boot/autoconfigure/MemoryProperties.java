@@ -8,9 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The memory for messages and broadcasts, and for maps and reminders.
  *
- * @param heapPercent Share of the JVM's largest heap, in percent, that messages and broadcasts may take together while they wait, are handled or
- *     are kept.
- * @param dataPercent Share of the JVM's largest heap, in percent, that maps and reminders may take; writes beyond it are refused.
+ * @param heapPercent Maximum percentage of the heap for messages and broadcasts.
+ * @param dataPercent Maximum percentage of the heap for maps and reminders; further writes fail.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".memory")
 public record MemoryProperties(

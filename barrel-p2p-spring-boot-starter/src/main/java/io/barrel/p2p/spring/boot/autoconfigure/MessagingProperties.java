@@ -10,11 +10,11 @@ import org.springframework.util.unit.DataSize;
 /**
  * Parameters of messages.
  *
- * @param sendTimeout How long a message without a reply may take to arrive.
- * @param queueBytes Total size of the messages to one address of one node that may wait on this node; further ones fail, but requests wait.
- * @param queueLength Number of messages to one address of one node that may wait on this node, or for their replies; further ones fail.
- * @param handlerThreads Number of handlers that may run, and block, at the same time.
- * @param requestTimeout How long a request of P2pTemplate waits for its reply, unless the call has its own timeout.
+ * @param sendTimeout Delivery timeout of one-way messages.
+ * @param queueBytes Maximum queued bytes per target node and address; further messages fail, requests wait.
+ * @param queueLength Maximum messages in flight per target node and address; further ones fail.
+ * @param handlerThreads Maximum concurrent message handlers.
+ * @param requestTimeout Default timeout of P2pTemplate requests.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".messaging")
 public record MessagingProperties(

@@ -8,8 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of the paths to other nodes.
  *
- * @param autoMigrate Whether links that this node has opened go on from another address when those of its host change.
- *     Otherwise a link is lost with the address that it began with, and opened again.
+ * @param autoMigrate Whether outgoing links migrate when the host's address changes, instead of reconnecting.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".path")
 public record PathProperties(@DefaultValue("true") boolean autoMigrate) {

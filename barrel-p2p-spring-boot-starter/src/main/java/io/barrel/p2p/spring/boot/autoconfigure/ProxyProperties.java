@@ -5,10 +5,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Messages that go over other nodes.
+ * Backpressure for relayed messages.
  *
- * @param castMaxInFlight Number of messages without a reply that may be on their way to one node over other nodes; further ones are
- *     refused.
+ * @param castMaxInFlight Maximum relayed one-way messages in flight per target node.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".proxy")
 public record ProxyProperties(@DefaultValue("32") int castMaxInFlight) {}

@@ -9,9 +9,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of anti-entropy, by which nodes compare what they replicate.
  *
- * @param antiEntropyPeriod Time between two comparisons with a random neighbour.
- * @param maxClockSkew How far a timestamp from another node may be ahead of this node's clock.
- * @param tombstoneRetention How long a node remembers a removal. A node that was down for longer copies maps and reminders afresh.
+ * @param antiEntropyPeriod Interval between comparisons with a random neighbour's data.
+ * @param maxClockSkew How far in the future a replicated timestamp may be.
+ * @param tombstoneRetention How long removals are remembered. After a longer downtime, a node resynchronizes from
+ *     scratch.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".replica")
 public record ReplicaProperties(

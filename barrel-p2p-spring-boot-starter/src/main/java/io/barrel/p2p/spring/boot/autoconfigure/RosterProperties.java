@@ -7,12 +7,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * How soon a member is marked dead.
+ * Failure detection and the member list.
  *
- * @param suspicionTimeout How long a member that one node suspects has to refute this before it is marked dead.
- * @param suspicionMin How long a suspected member has if three or more nodes suspect it; at most suspicion-timeout.
- * @param probePeriod Time between two probes of a random member that this node has no link to.
- * @param deadRetention How long a member that is dead or left stays listed.
+ * @param suspicionTimeout Time until a member suspected by one node is declared dead.
+ * @param suspicionMin Suspicion timeout if at least three nodes agree.
+ * @param probePeriod Interval between probes of a random unlinked member.
+ * @param deadRetention How long dead and departed members stay listed.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".roster")
 public record RosterProperties(

@@ -6,10 +6,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Routes to nodes that cannot be dialled.
+ * Relay routes to nodes without a direct path.
  *
- * @param maxInFlight Number of route requests from other nodes that are handled at the same time, and as many of this node.
- * @param cacheSweepPeriod How long a route is remembered, and how often the direct path is tried again.
+ * @param maxInFlight Maximum concurrent route lookups in each direction.
+ * @param cacheSweepPeriod How long relay routes are cached before retrying the direct path.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".router")
 public record RouterProperties(

@@ -9,9 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of jobs.
  *
- * @param threads How many jobs and handlers of reminders this node runs at once.
- * @param stopTimeout How long a node that stops waits for jobs to end before it interrupts them; less than
- *     claim.stop-timeout.
+ * @param threads Maximum concurrent jobs and reminder handlers.
+ * @param stopTimeout How long graceful shutdown waits before interrupting jobs. Keep it below claim.stop-timeout.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".schedule")
 public record ScheduleProperties(

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * The property of the scope.
+ * The scope of this application's names.
  *
- * @param scope Whom the names of jobs, elections, shards, locks and caches belong to. With "application" they belong to
- *     spring.application.name; any other word names a scope that applications share. By default they are cluster-wide.
+ * @param scope Namespace for jobs, elections, shard groups, locks and caches; "application" uses
+ *     spring.application.name, and the default is cluster-wide.
  */
 @ConfigurationProperties(P2pProperties.PREFIX)
 public record ScopeProperties(@Nullable String scope) {

@@ -8,7 +8,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * ShedLock's locks.
  *
- * @param guarantee Whether a lock also needs a lease, so that it never has two holders: best-effort or exclusive.
+ * @param guarantee Guarantee of ShedLock locks; exclusive uses a lease to prevent split-brain.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".shedlock")
 public record ShedLockProperties(

@@ -7,8 +7,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Limits that protect the socket.
  *
- * @param maxPendingHandshakes Number of inbound connections that may be unauthenticated at the same time.
- * @param retryAbove Number of unauthenticated inbound connections above which a new one must first prove its address.
+ * @param maxPendingHandshakes Maximum unauthenticated inbound connections.
+ * @param retryAbove Pending handshakes above which QUIC validates client addresses.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".transport")
 public record SocketProperties(

@@ -9,8 +9,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of streams.
  *
- * @param handlerThreads Number of handlers of streams that may run, and block, at the same time.
- * @param idleTimeout After which time without a byte a stream ends, unless it has its own limit.
+ * @param handlerThreads Maximum concurrent stream handlers.
+ * @param idleTimeout Default idle timeout of streams.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".stream")
 public record StreamProperties(

@@ -10,9 +10,9 @@ import org.springframework.boot.ssl.SslBundles;
 /**
  * The node's TLS certificate.
  *
- * @param certDir Directory of the TLS certificate and its key. By default quic below the data directory.
- * @param autoRotateBefore How long before its certificate expires the node creates a new one, 1h to 3649d. By default it never does.
- * @param sslBundle SSL bundle with the certificate, used instead of the directory. Updates of the bundle take effect at once.
+ * @param certDir Directory for the TLS certificate. Defaults to "quic" in the data directory.
+ * @param autoRotateBefore How long before expiry to renew the certificate. By default never.
+ * @param sslBundle SSL bundle that replaces cert-dir. Updates apply immediately.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".tls")
 public record TlsProperties(

@@ -14,8 +14,9 @@ import org.springframework.core.env.Environment;
  * Spring's caches. Binding changes or drops some names in {@code caches}, so a cache gets its settings from {@link
  * io.barrel.p2p.spring.boot.internal.support.NamedOptions}.
  *
- * @param enabled Whether evictions from caches reach all nodes. If false, they stay on their node, without a warning.
- * @param caches Settings of single Caffeine caches by name: maximum-size, expire-after-write and expire-after-access. Each overrides that of spring.cache.caffeine.spec.
+ * @param enabled Whether cache evictions reach all nodes. If false, they stay local without a warning.
+ * @param caches Overrides of spring.cache.caffeine.spec by cache name: maximum-size, expire-after-write and
+ *     expire-after-access.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".cache")
 public record CacheOptions(
@@ -36,9 +37,9 @@ public record CacheOptions(
     /**
      * Settings of one cache.
      *
-     * @param maximumSize How many values it holds on each node.
-     * @param expireAfterWrite How long a value lasts after it was loaded or put.
-     * @param expireAfterAccess How long a value lasts after it was last used.
+     * @param maximumSize Maximum number of entries on each node.
+     * @param expireAfterWrite Time to live after an entry was loaded or put.
+     * @param expireAfterAccess Time to live after the last access.
      */
     public record Settings(
             @Nullable Long maximumSize,

@@ -5,11 +5,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Where {@link JdbcFence} keeps its fences.
+ * Where {@link JdbcFence} stores fencing tokens.
  *
- * @param table Table in which the JdbcFence bean keeps fences, with or without a schema.
- * @param initializeSchema When the JdbcFence bean creates a missing table: always, never, or only in embedded
- *     databases.
+ * @param table Table for fencing tokens, optionally schema-qualified.
+ * @param initializeSchema When JdbcFence creates its table.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".jdbc-fence")
 public record JdbcFenceProperties(

@@ -10,12 +10,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * What the cluster keeps in the application's database.
  *
- * @param enabled Whether the cluster uses the application's DataSource for discovery, the store, the outbox, exactly-once runs and leases.
- * @param initializeSchema When missing tables are created: always, never, or only in embedded databases.
+ * @param enabled Whether the cluster uses the application's DataSource.
+ * @param initializeSchema When to create missing tables.
  * @param discovery Discovery through a table.
  * @param store The store for maps, reminders and jobs.
  * @param outbox Reminders in the caller's transaction.
- * @param exactlyOnce The record of occurrences.
+ * @param exactlyOnce Deduplication of exactlyOnce runs.
  * @param lease Leases for exclusive elections, jobs and locks.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".jdbc")
@@ -31,15 +31,15 @@ public record JdbcProperties(
     /**
      * Discovery through a table.
      *
-     * @param enabled Whether nodes find each other through the table p2p_node.
+     * @param enabled Whether to discover nodes through table p2p_node.
      */
     public record Discovery(@DefaultValue("true") boolean enabled) {}
 
     /**
      * The store for maps, reminders and jobs.
      *
-     * @param enabled Whether maps, reminders and jobs are kept in the table p2p_entry.
-     * @param reconcilePeriod How often one node compares the table with the cluster, and repairs both.
+     * @param enabled Whether to store maps, reminders and jobs in table p2p_entry.
+     * @param reconcilePeriod Interval between reconciliations of table and cluster.
      */
     public record Store(
             @DefaultValue("true") boolean enabled,
@@ -55,15 +55,15 @@ public record JdbcProperties(
     /**
      * Reminders in the caller's transaction.
      *
-     * @param enabled Whether scheduleAfterCommit and cancelAfterCommit write to the table p2p_outbox in the caller's transaction.
+     * @param enabled Whether scheduleAfterCommit and cancelAfterCommit use the transactional outbox p2p_outbox.
      */
     public record Outbox(@DefaultValue("true") boolean enabled) {}
 
     /**
-     * The record of occurrences.
+     * Deduplication of exactlyOnce runs.
      *
-     * @param enabled Whether methods with exactlyOnce record their occurrences in the table p2p_run.
-     * @param retention How long the record of an occurrence is kept. A second run after that time has its effect again.
+     * @param enabled Whether to record exactlyOnce runs in table p2p_run.
+     * @param retention How long runs are recorded. A later duplicate is not detected.
      */
     public record ExactlyOnce(
             @DefaultValue("true") boolean enabled,
@@ -78,7 +78,7 @@ public record JdbcProperties(
     /**
      * Leases for exclusive elections, jobs and locks.
      *
-     * @param enabled Whether the table p2p_lease is the arbiter of exclusive elections, jobs and locks.
+     * @param enabled Whether exclusive elections, jobs and locks use table p2p_lease.
      */
     public record Lease(@DefaultValue("true") boolean enabled) {}
 }

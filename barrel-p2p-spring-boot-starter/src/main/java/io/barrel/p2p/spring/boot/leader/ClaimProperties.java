@@ -10,9 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Parameters of elections, shards and schedules.
  *
- * @param arrivalTimeout How long a node that finds no other node waits before it leads or owns something.
- * @param stopTimeout How long a node that stops waits for its work as a leader, its shards and its jobs to end before
- *     it leaves the cluster.
+ * @param arrivalTimeout How long a starting node looks for peers before it leads alone.
+ * @param stopTimeout How long graceful shutdown waits for leaders, shard listeners and jobs.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".claim")
 public record ClaimProperties(

@@ -13,9 +13,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Options of replicated maps. Binding changes or drops some names in {@code maps}, so a map gets its options from
  * {@link io.barrel.p2p.spring.boot.internal.support.NamedOptions}.
  *
- * @param maps Options of single maps by name: max-entries (100000) and time-to-live (none).
- * @param properties Prefixes of properties that the map 'properties' may set on all nodes while they run, such as shop.
- * @param showValues Whether the endpoint shows the values of maps, and the log those values and payloads that cannot be converted. They may be confidential.
+ * @param maps Options by map name: max-entries (100000) and time-to-live (none).
+ * @param properties Prefixes of properties that the map "properties" may override at runtime.
+ * @param showValues Whether to show map values at the endpoint, and to log values and payloads that fail
+ *     deserialization. They may be confidential.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".map")
 public record MapProperties(
@@ -32,8 +33,8 @@ public record MapProperties(
     /**
      * Options of one map.
      *
-     * @param maxEntries If the map has this many keys, this node adds no new one.
-     * @param timeToLive How long a value lasts; by default it does not expire.
+     * @param maxEntries Number of entries at which this node refuses new keys.
+     * @param timeToLive Time to live of an entry. By default entries do not expire.
      */
     public record Declared(
             @DefaultValue("100000") int maxEntries,

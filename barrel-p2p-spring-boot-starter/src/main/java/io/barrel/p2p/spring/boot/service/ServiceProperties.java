@@ -6,9 +6,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Properties of clients of services.
+ * Properties of service clients.
  *
- * @param timeout How long a client of a service waits for a result, unless it has its own timeout.
+ * @param timeout Default timeout of service calls.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".service")
 public record ServiceProperties(@DefaultValue("10s") Duration timeout) {}

@@ -33,9 +33,9 @@ class ErrorsPageTests {
         assertWords("Why a member is suspected", SuspicionReason.values(), SuspicionReason::word);
         assertWords("Why a message failed", MessagingFailure.values(), MessagingFailure::word);
         assertWords("Why a stream failed", StreamFailure.values(), StreamFailure::word);
-        assertWords("Why a file was not taken", FileFailure.values(), FileFailure::name);
-        assertWords("Why a link was not moved", MigrationException.Reason.values(), MigrationException.Reason::word);
-        assertWords("Why news of another member is refused", Refusal.values(), Refusal::label);
+        assertWords("Why a file transfer failed", FileFailure.values(), FileFailure::name);
+        assertWords("Why a link migration failed", MigrationException.Reason.values(), MigrationException.Reason::word);
+        assertWords("Why an update is refused", Refusal.values(), Refusal::label);
     }
 
     private <T> void assertWords(String heading, T[] values, Function<T, String> word) {

@@ -10,16 +10,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Properties of an application with Spring Cloud.
  *
- * @param enabled Whether Spring Cloud finds the web endpoints of members, and this application announces its own.
- * @param register Whether this application's web endpoint is announced.
- * @param serviceName Name the web endpoint is found by. By default spring.application.name.
- * @param host Host of the web endpoint. By default the one that the node advertises.
- * @param port Port of the web endpoint. By default that of the web server.
- * @param secure Whether the web endpoint is called over HTTPS. By default whether the web server has a certificate.
- * @param metadata Key-value pairs that callers of the web endpoint receive.
- * @param order Order among the discovery clients of the application; the first that knows a service is used.
- * @param shutdownDelay How long the web server still accepts requests after the endpoint was withdrawn, if there are other members; at most
- *     20s.
+ * @param enabled Whether to enable Spring Cloud discovery and registration.
+ * @param register Whether to register this instance.
+ * @param serviceName Service ID. Defaults to spring.application.name.
+ * @param host Registered host. Defaults to the advertised one.
+ * @param port Registered port. Defaults to the web server's.
+ * @param secure Whether callers use HTTPS. Defaults to the web server's setting.
+ * @param metadata Metadata of the service instance.
+ * @param order Order among the discovery clients. The first that knows a service is used.
+ * @param shutdownDelay How long to keep accepting requests after deregistration, if other members exist.
  */
 @ConfigurationProperties(P2pProperties.PREFIX + ".cloud")
 public record CloudProperties(

@@ -93,7 +93,7 @@ public final class RunRecords implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         FunctionCounter.builder("barrel.p2p.jdbc.run.duplicates", duplicates, LongAdder::sum)
-                .description("Runs with exactlyOnce that were skipped, because their occurrence was recorded already")
+                .description("Duplicate exactlyOnce runs skipped")
                 .register(registry);
     }
 

@@ -13,16 +13,16 @@ public record OutboxMeters(OutboxRelay relay) implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         Gauge.builder(PREFIX + "pending", relay, of -> of.status().pending())
-                .description("Committed rows that wait to be stored and deleted")
+                .description("Committed outbox rows not yet deleted")
                 .register(registry);
         Gauge.builder(PREFIX + "skipped", relay, of -> of.status().skipped())
-                .description("Rows that this node cannot apply")
+                .description("Outbox rows that this node cannot apply")
                 .register(registry);
         FunctionCounter.builder(PREFIX + "recovered", relay, of -> of.status().recovered())
-                .description("Rows that this node applied in place of their writer")
+                .description("Outbox rows applied on behalf of their writer")
                 .register(registry);
         FunctionCounter.builder(PREFIX + "failures", relay, of -> of.status().failures())
-                .description("Failed attempts to apply, read or delete rows")
+                .description("Failed attempts to drain the outbox")
                 .register(registry);
     }
 }

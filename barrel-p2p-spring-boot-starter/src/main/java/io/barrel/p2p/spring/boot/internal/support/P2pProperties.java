@@ -10,19 +10,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Properties of the node itself; those of a capability are in a class of its package. The core checks the bounds: a value out of bounds
  * stops the start with a message that names the property.
  *
- * @param enabled Whether this application runs a node.
- * @param nodeName Name of the node, as name@host. By default derived at the first start from the application's name, the
- *     node's key and the host's name, and kept in the data directory.
- * @param clusterName Name of the cluster; nodes of other clusters are refused.
- * @param bindAddress Address the UDP socket is bound to.
- * @param listenPort UDP port of the node, 0 for any free one.
- * @param advertiseAddress Host name or IP address that peers dial, as host or host:port. By default the address of the network interface
- *     with the default route; without a port, the one that the node listens on.
- * @param dataDir Directory of the node's keys, certificate, pins and state; one node uses it at a time.
- * @param contactNodes Nodes to join through, each as name@host[:port], host:port or dns:name[:port].
- * @param cookie Secret that all nodes of the cluster share. The default is publicly known and gives no protection.
- * @param previousCookies Former cookies, at most 3. Peers that still use one of them are accepted.
- * @param metadata Key-value pairs that peers and their admission policies receive, at most 4096 bytes of keys and values.
+ * @param enabled Whether to run a node.
+ * @param nodeName Unique name, as name@host. By default derived at first startup from the application name, key and
+ *     host name, and kept in the data directory.
+ * @param clusterName Name that keeps clusters apart, such as staging and production.
+ * @param bindAddress Address of the UDP socket.
+ * @param listenPort UDP port of the node; 0 picks a free one.
+ * @param advertiseAddress Address that peers connect to, as host[:port] or [ipv6]:port. Defaults to the default route's
+ *     interface and the listen port.
+ * @param dataDir Directory for the keys, pins and stored data of one node.
+ * @param contactNodes Seed nodes to join through, each as host:port, name@host[:port] or dns:name[:port].
+ * @param cookie Shared secret of the cluster; the default is public and protects nothing.
+ * @param previousCookies Former cookies that are still accepted.
+ * @param metadata Key-value pairs sent to peers and their admission policies.
  */
 @ConfigurationProperties(P2pProperties.PREFIX)
 public record P2pProperties(
