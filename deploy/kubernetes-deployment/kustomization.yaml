@@ -1,4 +1,4 @@
-# kubectl apply -k deploy/kubernetes-deployment -n NAMESPACE. See docs/how-to/kubernetes-deployment.md.
+# kubectl apply -k deploy/kubernetes-deployment -n NAMESPACE. See docs/how-to/kubernetes.md#without-volumes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

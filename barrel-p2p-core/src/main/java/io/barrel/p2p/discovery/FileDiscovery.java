@@ -43,6 +43,13 @@ import org.slf4j.LoggerFactory;
  * authenticate.
  *
  * <p>Blocks on the file system; one thread at a time, as every backend.
+ *
+ * <p>The file is {@code <node>.endpoint}, at most 1 KiB, with the lines {@code barrel-p2p endpoint 1}, {@code node
+ * <name>} and {@code address <host>:<port>}. A name with an upper-case letter or more than 200 bytes is shortened and
+ * gets a tilde and a digest, for file systems that ignore case. A node without write access finds others, but is not
+ * found. Members delete files that are a day older than their own if the node is not in the member list and does not
+ * answer. Ages are compared between files, so clock differences do not matter. Any file may be deleted: a running node
+ * writes its own again.
  */
 public final class FileDiscovery extends GradualDiscovery {
 

@@ -23,6 +23,13 @@ import java.util.concurrent.CompletionStage;
  * independently of that. They fail with {@link MapFullException} if there is no room, with {@link
  * IllegalStateException} while the node is stopped, and with {@link io.barrel.p2p.store.StoreException} if the change
  * was made and reaches all nodes, but cannot be written to the disk of this node now.
+ *
+ * <p>If a key is stored in several serialized forms, {@code put} deletes those that are no larger than its own, because
+ * a larger one may have a field that this node does not know. A remaining form reappears when the later one expires,
+ * and one that was still in transit reappears after {@code remove}. A key that cannot be deserialized works with {@code
+ * get} and {@code remove}, but is hidden from {@link #snapshot} and listeners. A key that is not equal to its
+ * deserialized form finds only the entry with the same bytes. Keys other than text and bytes are kept in a hash index,
+ * whose heap is not counted against any limit.
  */
 public interface ReplicatedMap<K, V> {
 

@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says what identifies the cache keys of one type, so that other nodes evict one such key and not all of them. Declare
  * it as a bean: {@code CacheKeyWriter.of(Product.class, Product::getId)}. Immutable.
+ *
+ * <p>No writer is needed for text, numbers, {@code UUID}, enums, dates, {@code java.time}, {@code Locale}, {@code
+ * Currency}, {@code URI}, {@code Class} and {@code Method}, nor for lists, sets, maps, arrays, {@code Optional} and
+ * records without their own {@code equals} that consist of these. During a rolling update in which a type gets a writer
+ * or a record's components change, evicting such a key clears that cache on the nodes of the other version.
  */
 public final class CacheKeyWriter {
 

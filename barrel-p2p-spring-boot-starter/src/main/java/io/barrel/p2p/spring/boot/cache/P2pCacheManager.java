@@ -21,6 +21,24 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
  * @CachePut}, {@link Cache#evict} and the like also remove the value of a key from other nodes, in a transaction after its
  * commit. Values are never sent. Caches are configured as those of {@link CaffeineCacheManager}, and support {@link
  * Cache#retrieve(Object)} in any mode. Changes through {@link Cache#getNativeCache()} stay on this node. Any thread.
+ *
+ * <p>{@link Cache#put} in application code may be a load or a change. It sends a hash of the value's fields (100,000
+ * objects at most), and other nodes keep their value only if its hash is equal. It always evicts there if the key's hash
+ * is not exact or the value cannot be hashed, such as an entity with lazy associations. On this node, the value is
+ *
+ * <ul>
+ *   <li>discarded if it follows a miss on the same thread, or is put in a transaction, and the key has changed since;
+ *   <li>discarded if the same application object is among the last 1,024 put, and another thread or node has changed the
+ *       key since;
+ *   <li>otherwise kept for one second if another node changed the key in the last minute, because it may be the older
+ *       value;
+ *   <li>otherwise kept. Of two overlapping puts on one node, the last wins.
+ * </ul>
+ *
+ * <p>{@link Cache#putIfAbsent} is atomic on its node, so other threads see its value before a commit. {@code sync = true}
+ * shares a load only between callers outside read-write transactions. A loader that needs its own key, directly or
+ * indirectly, fails with {@link IllegalStateException}. A {@code TransactionAwareCacheManagerProxy} bean around this
+ * manager is bypassed.
  */
 public final class P2pCacheManager extends CaffeineCacheManager implements NodeCaches, DisposableBean {
 

@@ -25,6 +25,29 @@ import org.springframework.core.ParameterizedTypeReference;
  * payloads: text and bytes unchanged, other objects as JSON with the application's {@code JsonMapper}. Text that is a
  * value in a map of {@code Object} is written as a JSON string, so that it stays text. The options of a
  * map are those of {@code barrel.p2p.map.maps}. Any thread.
+ *
+ * <p><b>Values</b> are read back as their JSON has them. A field that Jackson does not write or cannot set gets its
+ * default. A {@code ZonedDateTime} or {@code OffsetDateTime} keeps its instant, in the mapper's time zone. A map of
+ * {@code Object} returns JSON's own types: a small {@code Long} as an {@code Integer}, an enum as a {@code String}, a
+ * record as a {@code Map}. A value with state that is serialized as an empty object is refused.
+ *
+ * <p><b>Keys</b> of type {@code Object} store text unchanged, so {@code "1"} and {@code 1} are one key.
+ *
+ * <p><b>Live properties</b>, the entries of the map {@code properties}, follow these rules:
+ *
+ * <ul>
+ *   <li>If the constructor of the bean has parameters, the property also needs a value in the application's files.
+ *       Otherwise Spring Boot never calls the setter.
+ *   <li>Restoring the previous value after a removal needs a getter. In a {@code Map}, only that key is removed.
+ *   <li>A {@code Map} or collection with a setter and a {@code volatile} field is replaced atomically. Without a setter
+ *       it is changed in place, so it must be thread-safe, and a collection is briefly empty.
+ *   <li>With Spring Cloud, an {@code EnvironmentChangeEvent} is published and Spring Cloud rebinds the beans. It applies
+ *       their defaults where a value is missing or invalid.
+ * </ul>
+ *
+ * <p><b>Options</b> in an environment variable that matches several maps apply to the closest match ({@code
+ * SHOP_TOKENS} is {@code shop.tokens} rather than {@code shopTokens}), or to none, with a warning. Startup fails if the
+ * wrong map was opened first and already has the option.
  */
 public final class P2pMaps {
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.event.EventListener;
 import tools.jackson.databind.JsonNode;
 
@@ -26,7 +27,7 @@ class CachesPageTests {
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
         assertThat(Page.of("how-to/caches.md").blocks("java"))
-                .containsExactly(Page.source("Articles"), Page.source("OwnCacheManager"));
+                .containsExactly(Page.declaration("Articles"), Page.declaration("OwnCacheManager"));
     }
 
     @Test
@@ -59,6 +60,9 @@ class CachesPageTests {
         }
     }
 
+    @EnableCaching
+    static class Caching {}
+
     static class Audited {
 
         final List<Map<String, Object>> events = new CopyOnWriteArrayList<>();
@@ -83,7 +87,8 @@ class CachesPageTests {
     private static NodeApplication start(Path data, List<Class<?>> more, String... properties) {
         String[] all = List.of(properties).toArray(new String[properties.length + 1]);
         all[properties.length] = "management.endpoint.p2p.access=unrestricted";
-        List<Class<?>> sources = new ArrayList<>(List.of(Articles.class, Articles.Caching.class, Audited.class));
+        List<Class<?>> sources =
+                new ArrayList<>(List.of(Articles.class, ArticleRepository.class, Caching.class, Audited.class));
         sources.addAll(more);
         return NodeApplication.start(WebApplicationType.SERVLET, sources, data, all);
     }

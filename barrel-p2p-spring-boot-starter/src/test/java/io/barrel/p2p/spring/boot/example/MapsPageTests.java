@@ -22,7 +22,7 @@ class MapsPageTests {
     @Test
     void typesAreThoseThatAreCompiledHere() throws IOException {
         assertThat(Page.of("how-to/maps.md").blocks("java"))
-                .containsExactly(Page.source("FeatureFlags"), Page.source("Limits"));
+                .containsExactly(Page.declaration("FeatureFlags"), Page.declaration("Limits"));
     }
 
     @Test

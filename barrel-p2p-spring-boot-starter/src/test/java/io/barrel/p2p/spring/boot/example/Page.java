@@ -48,6 +48,11 @@ record Page(String text) {
         return source.substring(source.indexOf("import "));
     }
 
+    /** The same without its imports. */
+    static String declaration(String type) throws IOException {
+        return source(type).replaceAll("(?m)^import .*\n+", "");
+    }
+
     /** What stands in blocks of that language, in order. */
     List<String> blocks(String language) {
         return Pattern.compile("^( *)```" + language + "\n(.*?)^ *```", Pattern.DOTALL | Pattern.MULTILINE)

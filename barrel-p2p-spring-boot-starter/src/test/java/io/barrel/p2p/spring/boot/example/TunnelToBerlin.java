@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 @Component
 class TunnelToBerlin implements DatagramRelay {
 
-    /** At which local port the tunnel takes packets for each node. */
+    /** The tunnel's local port for each node. */
     private final Map<NodeId, Integer> ports =
             Map.of(NodeId.of("orders@berlin-1"), 7001, NodeId.of("orders@berlin-2"), 7002);
 
