@@ -73,6 +73,7 @@
 
         <!-- 2.42.0 is the last release that runs on JDK 17. -->
         <error-prone.version>2.42.0</error-prone.version>
+        <!-- Its JSpecify mode is off: it needs a newer compiler than JDK 17 guarantees. -->
         <nullaway.version>0.14.3</nullaway.version>
         <extra-enforcer-rules.version>1.12.1</extra-enforcer-rules.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>

@@ -30,15 +30,15 @@ public final class FlagsClient implements Flags, Capability {
 
     @Override
     public CompletionStage<Void> raise(String flag) {
-        return tell("raise the flag " + flag, new FlagCommand(flag, true));
+        return submit("raise the flag " + flag, new FlagCommand(flag, true));
     }
 
     @Override
     public CompletionStage<Void> lower(String flag) {
-        return tell("lower the flag " + flag, new FlagCommand(flag, false));
+        return submit("lower the flag " + flag, new FlagCommand(flag, false));
     }
 
-    private CompletionStage<Void> tell(String what, FlagCommand command) {
+    private CompletionStage<Void> submit(String what, FlagCommand command) {
         StateGateway node = running.get().orElse(null);
         if (node == null) {
             return CompletableFuture.failedFuture(new IllegalStateException(notRunning.message(what)));

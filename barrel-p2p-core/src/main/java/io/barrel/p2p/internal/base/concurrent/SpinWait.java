@@ -8,6 +8,9 @@ import java.util.function.LongSupplier;
  * Spins briefly before a thread blocks, as long as that pays. A spin that succeeds earns the time of the wake-up that it
  * saves; one that fails costs all the time it took. That includes the time slice of a thread that it yielded to, so
  * spinning ends where cores are busy. Any thread; one spins at a time.
+ *
+ * <p>A QUIC acknowledgement is delayed only during a spin. Delaying it with a timer halves the datagrams too, but does
+ * not shorten a request.
  */
 public final class SpinWait {
 

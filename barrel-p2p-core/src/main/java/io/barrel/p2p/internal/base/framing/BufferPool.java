@@ -13,6 +13,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Direct buffers for the content of frames, which a stream can take without a copy. They are allocated when first needed and then used again. Only
  * the garbage collector frees them, so none is freed while a thread still reads it. Any thread.
+ *
+ * <p>Netty's pool is not used, because state machines must not know Netty, and it frees memory explicitly. A buffer is
+ * reused only after the stream has released it too, or a peer that acknowledges early could receive messages for other
+ * peers.
  */
 public final class BufferPool {
 

@@ -17,7 +17,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Turns the entries of a node or a file into lines, one at a time. Used once. */
+/**
+ * Turns the entries of a node or a file into lines, one at a time. Used once.
+ *
+ * <p>Lines are flat JSON objects that the core writes itself, so programs without Spring or Jackson can export too.
+ */
 final class Exporter {
 
     private final List<EntryFormat> formats = BackupCalls.formats();

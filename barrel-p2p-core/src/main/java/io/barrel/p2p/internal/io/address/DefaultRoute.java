@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A default route: the path of packets to other networks.
  *
+ * <p>Read from the kernel's files, not found by connecting a UDP socket to a foreign address, which firewalls notice.
+ *
  * @param interfaceName the name of the network interface they leave by
  * @param ipv6 whether it is for IPv6
  * @param metric the route with the lowest one is used

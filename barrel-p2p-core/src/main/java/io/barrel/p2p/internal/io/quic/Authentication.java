@@ -21,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The handshake over QUIC: each side writes its half to a unidirectional stream of its own. */
+/**
+ * The handshake over QUIC: each side writes its half to a unidirectional stream of its own.
+ *
+ * <p>The streams are never closed, because their end could overtake data. A FAIL delays the close instead.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // what fails shows in the events of its channel
 final class Authentication extends HandshakeDriver {
 

@@ -14,7 +14,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the path statistics of a link from the codec. On the loop, where the codec responds synchronously. */
+/**
+ * Reads the path statistics of a link from the codec. On the loop, where the codec responds synchronously.
+ *
+ * <p>The codec reports the smoothed round-trip time and the congestion window, but neither the latest round trip nor
+ * the bytes in flight.
+ */
 final class PathStatsReader {
 
     private PathStatsReader() {}

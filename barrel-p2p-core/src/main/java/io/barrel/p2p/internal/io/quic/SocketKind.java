@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The Netty transport: epoll or NIO. Epoll wakes a loop in half the CPU time that the JDK takes.
+ *
+ * <p>NIO is used where the native library cannot be loaded, or with {@code -Dio.netty.transport.noNative=true}.
  */
 @SuppressWarnings("deprecation")
 enum SocketKind {

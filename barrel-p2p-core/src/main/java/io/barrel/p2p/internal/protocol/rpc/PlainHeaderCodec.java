@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * Plain headers as bytes: {@code MessageHeader} of {@code messaging.proto} byte for byte, but without the generated class,
- * which took a third of the cost of a small message (benchmarks/README.md).
+ * which took a third of the cost of a small message.
  */
 final class PlainHeaderCodec {
 

@@ -16,6 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Evaluates the admission policies for peers off the loop, and delivers the result on it. Confined to the loop,
  * except for the policies.
+ *
+ * <p>Policies get half of the handshake timeout, so that the peer receives {@code rejected} before its own timeout.
  */
 public final class AdmissionController {
 

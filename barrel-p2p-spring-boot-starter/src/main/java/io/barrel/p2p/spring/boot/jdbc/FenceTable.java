@@ -26,7 +26,12 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The table that holds the greatest fence of each name. */
+/**
+ * The table that holds the greatest fence of each name.
+ *
+ * <p>InnoDB rolls back all but one of the transactions that wait for an insert that is rolled back, so callers retry.
+ * Inserting the row on a second connection would avoid that, but can exhaust the pool.
+ */
 final class FenceTable {
 
     /** The statement that creates the table. Users may copy it. */

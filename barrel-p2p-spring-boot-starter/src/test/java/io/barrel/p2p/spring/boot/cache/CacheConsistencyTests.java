@@ -21,6 +21,10 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
  * moment no node has an outdated value, no transaction ever gets a value that another one rolls back, and nodes that
  * only read stop loading.
  *
+ * <p>Not covered: a {@code put} after a hit that another thread of the node overtakes outside a transaction, or that
+ * takes over a minute; the value of {@code putIfAbsent} before a rollback; and repeated loads by {@code get} and {@code
+ * put} with inexact keys.
+ *
  * @see SimSeeds
  */
 @Tag("long")

@@ -25,7 +25,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Puts three processes of {@link Shop} and their PostgreSQL through {@link Faults}, and prints the first table of
- * docs/evidence/database.md, which also lists the properties. A measurement of half an hour, which the build does not run.
+ * docs/evidence/database.md. {@code -Dfaults.minutes} sets the duration. A measurement of half an hour, which the build does not run.
  */
 @EnabledOnOs(OS.LINUX)
 class DatabaseFaults {
