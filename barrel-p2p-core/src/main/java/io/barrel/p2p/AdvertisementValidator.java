@@ -44,7 +44,7 @@ final class AdvertisementValidator {
         } catch (MalformedInputException e) {
             throw invalid(
                     host,
-                    "must be a host name or IP address, with a port if peers are to dial another than listen-port",
+                    "must be a host name or IP address, with a port if peers must dial a port other than listen-port",
                     e);
         }
         // An IP address needs no look-up, and a host with a colon can only be one.

@@ -191,7 +191,7 @@ class FileTransferTests extends LocalNodesTest {
         accept(1_000, received::add);
 
         assertThatThrownBy(() -> send("long", content))
-                .hasMessageContaining("takes files of up to 1,000 bytes")
+                .hasMessageContaining("accepts files of up to 1,000 bytes")
                 .isInstanceOfSatisfying(
                         FileRefusedException.class,
                         refusal -> assertThat(refusal.reason()).isEqualTo(FileFailure.TOO_LARGE));
@@ -232,7 +232,8 @@ class FileTransferTests extends LocalNodesTest {
         accept(LENGTH, failing);
 
         assertThatThrownBy(() -> send("lost", content))
-                .hasMessage("The file lost was not taken by n1@test: its handler threw an exception; see the log there")
+                .hasMessage(
+                        "The file lost was not accepted by n1@test: its handler threw an exception; see the log there")
                 .isInstanceOfSatisfying(ReceiverFailedException.class, failure -> {
                     assertThat(failure.reason()).isEqualTo(FileFailure.HANDLER_FAILED);
                     assertThat(failure.failure()).isEqualTo(StreamFailure.RESET);

@@ -149,7 +149,7 @@ class NestedRequestTests extends LocalNodesTest {
         assertThat(sendNested(0, "way", "10".repeat(100)))
                 .failsWithin(AWAIT_TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
-                .withMessageContaining("handlers ask each other in a circle");
+                .withMessageContaining("their requests form a cycle");
         assertThat(sendNested(0, "way", "101")).succeedsWithin(AWAIT_TIMEOUT).isEqualTo("101");
     }
 }

@@ -69,7 +69,8 @@ class OutOfMemoryTests extends LocalNodesTest {
 
             await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(log.messages(Level.ERROR))
-                            .contains("The node ran out of memory, and could not start again: it has stopped"));
+                            .contains("The node ran out of memory, and could not restart: it has stopped. Restart the"
+                                    + " process"));
             assertThat(exhausted.node()).isEmpty();
         }
     }

@@ -154,7 +154,8 @@ class SlowListenerTests extends LocalNodesTest {
 
         try (LogCapture log = new LogCapture("io.barrel.p2p.shard.JoinedGroup")) {
             stop(node);
-            assertThat(log.warnings()).anyMatch(line -> line.contains("before lost has returned for 32 partitions"));
+            assertThat(log.warnings())
+                    .anyMatch(line -> line.contains("before ShardListener.lost has returned for 32 partitions"));
         }
 
         unblock();

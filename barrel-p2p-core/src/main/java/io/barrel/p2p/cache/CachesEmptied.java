@@ -34,6 +34,6 @@ public record CachesEmptied(String cause) implements NodeEvent {
 
     @Override
     public String text() {
-        return "the caches of this node were emptied, because it may have missed evictions";
+        return "the caches of this node were cleared, because it may have missed evictions";
     }
 }

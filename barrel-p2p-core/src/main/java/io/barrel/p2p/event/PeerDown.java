@@ -27,6 +27,6 @@ public record PeerDown(NodeId node, DownReason reason) implements P2pEvent {
 
     @Override
     public String text() {
-        return node + " is no longer an active peer";
+        return node + " is no longer a neighbour";
     }
 }

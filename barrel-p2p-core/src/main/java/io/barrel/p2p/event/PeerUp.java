@@ -21,6 +21,6 @@ public record PeerUp(NodeId node) implements P2pEvent {
 
     @Override
     public String text() {
-        return node + " is an active peer now";
+        return node + " is now a neighbour";
     }
 }

@@ -22,6 +22,6 @@ public record ServiceUnregistered(String service, NodeId node) implements P2pEve
 
     @Override
     public String text() {
-        return node + " does not offer the service " + service + " any more";
+        return node + " no longer offers the service " + service;
     }
 }

@@ -38,7 +38,7 @@ record FileHeader(String name, long length, String checksum) {
         String length = context.getOrDefault(LENGTH, "");
         String checksum = context.getOrDefault(CHECKSUM, "");
         if (name == null || !length.matches("\\d{1,18}") || !checksum.matches("[0-9a-f]{64}")) {
-            throw new IOException("the stream is not one of a file: the other node must use FileTransfer");
+            throw new IOException("the stream is not a file transfer: the other node must use FileTransfer");
         }
         return new FileHeader(name, Long.parseLong(length), checksum);
     }

@@ -12,9 +12,9 @@ enum FileResponse {
     /** Continue; the number is the offset to resume from. */
     CONTINUE(0, FileFailure.UNKNOWN, ""),
     /** The number is the longest file that it takes. */
-    TOO_LONG(1, FileFailure.TOO_LARGE, "it takes files of up to %,d bytes"),
+    TOO_LONG(1, FileFailure.TOO_LARGE, "it accepts files of up to %,d bytes"),
     /** Only release e3651f1 sends it. */
-    ARRIVING(2, FileFailure.BUSY, "the same content is arriving there already; send it again later"),
+    ARRIVING(2, FileFailure.BUSY, "it is already receiving the same content; send it again later"),
     /** The content has another checksum than was announced. */
     CHANGED(3, FileFailure.CHECKSUM_MISMATCH, "the checksum does not match: its content changed while it was sent");
 

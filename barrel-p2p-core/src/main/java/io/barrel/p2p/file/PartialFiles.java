@@ -175,6 +175,9 @@ final class PartialFiles {
     private void warnNotCleanedUp(IOException e) {
         log.atWarn()
                 .addKeyValue("directory", directory)
-                .log("Received files in {} cannot be cleaned up: {}", directory, FileProblem.of(e));
+                .log(
+                        "Received files in {} cannot be cleaned up: {}. Delete the handled and expired ones by hand",
+                        directory,
+                        FileProblem.of(e));
     }
 }

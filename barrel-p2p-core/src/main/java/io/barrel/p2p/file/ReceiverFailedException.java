@@ -22,7 +22,7 @@ public final class ReceiverFailedException extends StreamException {
                 reset.tag(),
                 PeerStream.FAILED,
                 reset.confirmedBytes(),
-                "The file " + LogSafeText.of(name) + " was not taken by " + reset.node() + ": " + detail
+                "The file " + LogSafeText.of(name) + " was not accepted by " + reset.node() + ": " + detail
                         + "; see the log there");
         this.reason = reason;
     }

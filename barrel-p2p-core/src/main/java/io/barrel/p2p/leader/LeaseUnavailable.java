@@ -19,6 +19,6 @@ public record LeaseUnavailable(String lease, String cause) implements NodeEvent 
 
     @Override
     public String text() {
-        return "this node does not get the lease " + lease;
+        return "this node cannot acquire the lease " + lease;
     }
 }

@@ -15,7 +15,7 @@ public final class JobOperationException extends RuntimeException {
         /** The cluster has no job of that name. */
         UNKNOWN_JOB("the cluster has no such job"),
         /** This node may not have the present state. */
-        NOT_SYNCHRONIZED("this node is not synchronized; ask another node, or again later"),
+        NOT_SYNCHRONIZED("this node is not synchronized; ask another node, or try again later"),
         /** No node has the job. */
         NO_NODE("no node has the job"),
         /** A run is under way. */

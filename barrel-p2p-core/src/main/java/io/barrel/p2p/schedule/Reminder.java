@@ -205,7 +205,7 @@ public final class Reminder {
         }
         long first = TickPlan.next(recurrence, now);
         if (first == 0) {
-            throw new IllegalArgumentException("The recurrence " + recurrence.text() + " has no time from now on");
+            throw new IllegalArgumentException("The recurrence " + recurrence.text() + " has no future occurrence");
         }
         return first;
     }

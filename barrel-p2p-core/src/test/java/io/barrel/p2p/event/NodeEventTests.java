@@ -43,8 +43,8 @@ class NodeEventTests {
         assertThat(all)
                 .extracting(event -> event.word() + " " + event.subject() + " " + event.cause() + ": " + event.text())
                 .containsExactly(
-                        "peer_up orders@b null: orders@b is an active peer now",
-                        "peer_down orders@b graceful: orders@b is no longer an active peer",
+                        "peer_up orders@b null: orders@b is now a neighbour",
+                        "peer_down orders@b graceful: orders@b is no longer a neighbour",
                         "node_joined orders@b null: Joined the cluster through orders@b",
                         "node_left null null: Left the cluster",
                         "member_up orders@b null: orders@b is a member of the cluster",
@@ -53,7 +53,7 @@ class NodeEventTests {
                         "member_down orders@b left: orders@b left the cluster",
                         "service_registered orders@b null: orders@b offers the service prices",
                         "service_updated orders@b null: orders@b updated the service prices",
-                        "service_unregistered orders@b null: orders@b does not offer the service prices any more",
+                        "service_unregistered orders@b null: orders@b no longer offers the service prices",
                         "service_down orders@b null: The service prices of orders@b is gone",
                         "node_revoked orders@b laptop stolen: orders@c revoked orders@b",
                         "key_rotated null identity: This node has a new key pair, fingerprint cafe",

@@ -115,8 +115,9 @@ class JoiningTests {
         advance(2);
 
         assertThat(lines(Level.WARN))
-                .containsExactly("a@test has found no node to join for 10s, and goes on trying."
-                        + " 10.0.0.1:9100, b@10.0.0.3 at 10.0.0.3:9100: nothing answered within 3000 ms");
+                .containsExactly(
+                        "a@test has found no node to join for 10s, and keeps trying. 10.0.0.1:9100, b@10.0.0.3 at"
+                                + " 10.0.0.3:9100: nothing answered within 3000 ms");
         JoinAttempts attempts = a.node().orElseThrow().attempts();
         assertThat(attempts.contacts()).isEqualTo(2);
         assertThat(attempts.refused()).isZero();
@@ -176,7 +177,7 @@ class JoiningTests {
 
         assertThat(lines(Level.WARN)).isEmpty();
         assertThat(lines(Level.INFO))
-                .containsOnlyOnce("b@test runs alone since its peers have left, and goes on looking for others");
+                .containsOnlyOnce("b@test runs alone since its peers have left, and keeps looking for others");
     }
 
     @Test

@@ -144,7 +144,7 @@ public final class Claims implements Capability {
         return running.get()
                 .map(node -> node.submit(command).handle((answer, failure) -> {
                     if (failure != null) {
-                        log.atDebug().setCause(failure).log("{} was not taken", command);
+                        log.atDebug().setCause(failure).log("{} was not accepted", command);
                     } else if (!answer.detail().isEmpty() && !isRelease(command)) {
                         log.atWarn()
                                 .addKeyValue("claimed", command.group())
@@ -179,7 +179,7 @@ public final class Claims implements Capability {
         try {
             return running.get().map(node -> node.schedule(delayMillis, task)).orElse(() -> {});
         } catch (RejectedExecutionException e) {
-            log.atDebug().setCause(e).log("The node stops, so a timer was not set");
+            log.atDebug().setCause(e).log("The node is stopping, so a timer was not set");
             return () -> {};
         }
     }
@@ -336,7 +336,10 @@ public final class Claims implements Capability {
             log.atWarn()
                     .setCause(e)
                     .addKeyValue("claimed", group)
-                    .log("The check whether this node can do the work of {} failed, so it counts as unable", group);
+                    .log(
+                            "The fitness check (CandidacyOptions.fit) for {} threw an exception, so this node counts"
+                                    + " as unfit",
+                            group);
             return false;
         }
     }

@@ -48,7 +48,7 @@ public final class PathsClient implements Paths {
                 .map(node -> node.migrate(peer, timeout))
                 .orElseGet(() -> CompletableFuture.failedFuture(new MigrationException(
                         MigrationException.Reason.NOT_LINKED,
-                        "Cannot move the link to " + peer + ": this node does not run")));
+                        "Cannot move the link to " + peer + ": this node is not running")));
     }
 
     private CompletableFuture<List<PeerPath>> paths(Predicate<NodeId> filter) {

@@ -124,7 +124,7 @@ final class NodeExchange {
         context.effects.emit(new ExchangeOutput.CallFailed(
                 call,
                 MessagingFailure.OVERLOADED,
-                maxCasts + " messages are already on their way to it over other nodes"));
+                maxCasts + " messages are already being relayed to it through other nodes"));
         return false;
     }
 

@@ -281,7 +281,7 @@ final class ReplicatedStates {
                 state.handle(new StateInput.Execute(command), now);
             } finally {
                 if (executing != null) {
-                    complete(command, CommandResult.refused("this node could not carry it out; see its log"));
+                    complete(command, CommandResult.refused("this node could not apply it; see its log"));
                 }
             }
         });

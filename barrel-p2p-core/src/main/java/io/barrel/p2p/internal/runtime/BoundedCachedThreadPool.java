@@ -66,7 +66,7 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
         synchronized (queue) {
             if (isShutdown() || queue.size() == capacity) {
                 throw new RejectedExecutionException(
-                        isShutdown() ? "the threads have ended" : capacity + " tasks wait already");
+                        isShutdown() ? "the threads have ended" : capacity + " tasks are already queued");
             }
             if (spinning && handoff == null) {
                 handoff = task;

@@ -50,7 +50,7 @@ final class NodeAssembly {
 
     private static void warnAboutCookies(AuthConfig auth) {
         if (auth.cookie().isPlaceholder()) {
-            log.atWarn().log("cookie is the well-known default: set a secret one before this node meets others");
+            log.atWarn().log("cookie is the well-known default: set a secret one before this node joins a cluster");
         }
         if (auth.previousCookies().stream().anyMatch(Cookie::isPlaceholder)) {
             log.atWarn()
@@ -59,13 +59,13 @@ final class NodeAssembly {
         }
         if (auth.cookie().hasBlankEnds()) {
             log.atWarn()
-                    .log("cookie begins or ends with white space, such as a newline; it counts, and a node whose"
-                            + " cookie lacks it is refused");
+                    .log("cookie begins or ends with white space, such as a newline; it is part of the cookie, so"
+                            + " a node whose cookie lacks it is refused (cookie_mismatch)");
         }
         if (auth.previousCookies().stream().anyMatch(Cookie::hasBlankEnds)) {
             log.atWarn()
-                    .log("One of previous-cookies begins or ends with white space, such as a newline; it counts,"
-                            + " and the cookie of the other nodes must have it too");
+                    .log("One of previous-cookies begins or ends with white space, such as a newline; it is part"
+                            + " of the cookie, so the cookie of the other nodes must have it too");
         }
     }
 

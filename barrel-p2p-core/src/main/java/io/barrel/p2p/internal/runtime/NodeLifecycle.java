@@ -106,7 +106,7 @@ public final class NodeLifecycle {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
             // A warning follows if the calls outlast the stop too.
-            log.atDebug().setCause(e).log("Leaving before all calls of lost have returned");
+            log.atDebug().setCause(e).log("Leaving before all calls of ShardListener.lost have returned");
         }
     }
 

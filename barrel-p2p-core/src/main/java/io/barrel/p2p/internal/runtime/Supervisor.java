@@ -119,7 +119,8 @@ final class Supervisor implements Consumer<Throwable> {
                 outOfMemory
                         .atError()
                         .setCause(e)
-                        .log("The node ran out of memory, and could not start again: it has stopped");
+                        .log("The node ran out of memory, and could not restart: it has stopped. Restart the"
+                                + " process");
             } else {
                 logFailure(e);
             }
@@ -137,9 +138,9 @@ final class Supervisor implements Consumer<Throwable> {
                     .setCause(failure)
                     .log("The node has failed, and stays stopped: {}", failure().orElseThrow());
         } else if (failure instanceof OutOfMemoryError) {
-            outOfMemory.atError().setCause(failure).log("The node ran out of memory, and starts again");
+            outOfMemory.atError().setCause(failure).log("The node ran out of memory, and restarts");
         } else {
-            log.atError().setCause(failure).log("The node has failed, and restarts");
+            log.atError().setCause(failure).log("The node has failed, and restarts; please report this");
         }
     }
 }

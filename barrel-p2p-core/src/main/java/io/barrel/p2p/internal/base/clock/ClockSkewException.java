@@ -11,9 +11,10 @@ public final class ClockSkewException extends RuntimeException {
     ClockSkewException(long timestamp, long aheadMillis, long maxSkewMillis) {
         super(
                 timestamp < 0
-                        ? "not a stamp: " + timestamp
-                        : "stamp " + timestamp + " is " + aheadMillis + " ms ahead of this node's clock, more than the "
-                                + maxSkewMillis + " ms of max-clock-skew: check both clocks");
+                        ? "not a timestamp: " + timestamp
+                        : "timestamp " + timestamp + " is " + aheadMillis
+                                + " ms ahead of this node's clock, more than the " + maxSkewMillis
+                                + " ms of max-clock-skew: check both clocks");
         this.timestamp = timestamp;
         this.aheadMillis = aheadMillis;
     }

@@ -169,7 +169,7 @@ public final class HybridClock {
             long previous = last.get();
             long floor = Math.max(previous, seen);
             if (floor == Long.MAX_VALUE) {
-                throw new IllegalStateException("hybrid clock exhausted: no stamp comes after " + floor);
+                throw new IllegalStateException("hybrid clock exhausted: no timestamp comes after " + floor);
             }
             long next = Math.max(floor + 1, wall);
             if (last.compareAndSet(previous, next)) {

@@ -48,9 +48,9 @@ public final class NodeMemory {
     public NodeMemory(long bytes, long data) {
         this.data = Math.min(data, MAX_BYTES);
         long sixteenth = Math.min(Math.max(bytes, MIN_BYTES), MAX_BYTES) / 16;
-        this.sent = budget(8 * sixteenth, "messages and broadcasts that leave this node");
+        this.sent = budget(8 * sixteenth, "outgoing messages and broadcasts");
         this.changes = budget(4 * sixteenth, "changes of maps and reminders");
-        this.received = budget(6 * sixteenth, "messages of other nodes");
+        this.received = budget(6 * sixteenth, "incoming messages");
         this.listenerQueues = budget(sixteenth, "broadcasts that wait for listeners");
         this.gossipCacheBytes = sixteenth;
     }
@@ -65,15 +65,15 @@ public final class NodeMemory {
     public MemoryBudget data() {
         return new MemoryBudget(
                 data,
-                "maps and reminders take the " + (data >> 20)
-                        + " MiB of heap that they may, and a larger heap or memory.data-percent allows more");
+                "maps and reminders use all " + (data >> 20)
+                        + " MiB of their share of the heap; a larger heap or memory.data-percent allows more");
     }
 
     private static MemoryBudget budget(long bytes, String what) {
         return new MemoryBudget(
                 bytes,
                 "the " + (bytes >> 20) + " MiB for " + what
-                        + " are taken already, and a larger heap or memory.heap-percent allows more");
+                        + " are in use; a larger heap or memory.heap-percent allows more");
     }
 
     /** How much of the heap an array of that length takes. */

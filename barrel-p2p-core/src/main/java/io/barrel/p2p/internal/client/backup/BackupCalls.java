@@ -47,7 +47,7 @@ final class BackupCalls {
             return call.get();
         } catch (TimeoutException e) {
             throw new IllegalStateException(
-                    "The node has not answered for " + TIMEOUT.toMinutes() + " minutes; look at its disk", e);
+                    "The node has not answered for " + TIMEOUT.toMinutes() + " minutes; check its disk", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {

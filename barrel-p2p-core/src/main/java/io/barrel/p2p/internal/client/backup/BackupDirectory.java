@@ -88,8 +88,9 @@ final class BackupDirectory {
         if (previous.size() >= Backups.MAX_FILES) {
             throw new BackupException(
                     Reason.TOO_MANY_FILES,
-                    directory + " has " + previous.size() + " files " + prefix + "*, and takes no more. Delete or move"
-                            + " one; the oldest is " + previous.get(0).name() + ".");
+                    directory + " has " + previous.size() + " files " + prefix
+                            + "*, which is the maximum. Delete or move one; the oldest is "
+                            + previous.get(0).name() + ".");
         }
         try {
             files.openDirectory(directory);

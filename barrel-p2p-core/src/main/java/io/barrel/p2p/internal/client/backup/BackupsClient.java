@@ -211,12 +211,18 @@ public final class BackupsClient implements Backups {
     private ImportResult importFrom(String what, ImportMode mode, Source source) throws IOException {
         return exclusively(importing, "import", () -> {
             synchronizedNode("import");
-            Importer importer = new Importer(() -> synchronizedNode("go on with the import"), mode, clock);
+            Importer importer = new Importer(() -> synchronizedNode("continue the import"), mode, clock);
             try {
                 source.addTo(importer);
                 importer.flush();
             } catch (IOException | RuntimeException e) {
-                log.atWarn().log("The import of {} ended early, after {}: {}", what, importer.result(), e.toString());
+                log.atWarn()
+                        .log(
+                                "The import of {} ended early, after {}: {}. The lines before stay imported; repeat the"
+                                        + " import",
+                                what,
+                                importer.result(),
+                                e.toString());
                 throw e;
             }
             ImportResult result = importer.result();

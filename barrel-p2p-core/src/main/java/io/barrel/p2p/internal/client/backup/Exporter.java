@@ -65,7 +65,7 @@ final class Exporter {
         if (!read(file) && !file.name().startsWith("damaged-")) {
             throw new BackupException(
                     Reason.UNREADABLE_FILE,
-                    file.name() + " is damaged or is no store; " + lines + " entries could be read. To use these,"
+                    file.name() + " is damaged or is not a store; " + lines + " entries could be read. To use these,"
                             + " rename it so that its name begins with damaged-.");
         }
     }

@@ -165,11 +165,14 @@ final class Subscriber {
         LoggingEventBuilder warning = log.atWarn().addKeyValue("topic", topic);
         if (called) {
             warning.log(
-                    "A listener to {} is slow: {} broadcasts wait for it, the first for {} ms", topic, waiting, late);
+                    "A listener to {} is slow: {} broadcasts are queued for it, the oldest for {} ms",
+                    topic,
+                    waiting,
+                    late);
         } else {
             warning.log(
-                    "No thread is free for a listener to {}: {} broadcasts wait for it, the first for {} ms."
-                            + " gossip.listener-threads allows more",
+                    "No thread is free for a listener to {}: {} broadcasts are queued for it, the oldest for {} ms."
+                            + " Other listeners block; raise gossip.listener-threads",
                     topic,
                     waiting,
                     late);

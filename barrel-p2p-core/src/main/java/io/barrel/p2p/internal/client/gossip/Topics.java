@@ -21,7 +21,7 @@ public final class Topics {
         }
         if (topic.startsWith(Gossip.RESERVED_PREFIX)) {
             throw new IllegalArgumentException("topics that begin with " + Gossip.RESERVED_PREFIX
-                    + " are reserved for the cluster, choose another than " + topic);
+                    + " are reserved for the cluster, choose a topic other than " + topic);
         }
     }
 }

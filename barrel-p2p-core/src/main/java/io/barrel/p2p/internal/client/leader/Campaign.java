@@ -177,14 +177,14 @@ final class Campaign implements SeatListener {
                     + " minimumCandidates requires are present. Start more nodes, or lower minimumCandidates";
         }
         if (lease != null && present.stream().anyMatch(Participant::eligible)) {
-            return "No candidate has the lease yet. That of a leader that has crashed must expire first (lease.duration). Check"
-                    + " that the candidates reach the database and each other";
+            return "No candidate has the lease yet. The lease of a crashed leader must expire first"
+                    + " (lease.duration). Check that the candidates reach the database and each other";
         }
         if (present.stream().anyMatch(Participant::eligible)) {
             return "The candidates have not agreed on a leader yet. Wait longer, and check the links between the nodes";
         }
-        return "No candidate may lead: each still looks for its cluster (claim.arrival-timeout), has resigned, has a wrong"
-                + " clock" + (options.fit() == null ? "" : ", fails its fitness check")
+        return "No candidate may lead: each is still looking for its cluster (claim.arrival-timeout), has resigned,"
+                + " has a wrong clock" + (options.fit() == null ? "" : ", fails its fitness check")
                 + (options.minimumCandidates() > 1 ? ", suspects too many others" : "")
                 + " or is stopping. Check the contacts of this node and the logs of the candidates";
     }
@@ -241,7 +241,7 @@ final class Campaign implements SeatListener {
             try {
                 claims.execute(CallbackKind.LEADERS, this::run);
             } catch (RejectedExecutionException e) {
-                log.atDebug().setCause(e).log("There are too many tasks, or the node does not run");
+                log.atDebug().setCause(e).log("There are too many tasks, or the node is not running");
                 queued = false;
             }
         }

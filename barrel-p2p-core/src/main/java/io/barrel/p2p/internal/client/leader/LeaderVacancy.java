@@ -46,7 +46,7 @@ final class LeaderVacancy {
     }
 
     private static IllegalStateException notRunning() {
-        return new IllegalStateException("The node does not run, or no longer takes part in the election");
+        return new IllegalStateException("The node is not running, or no longer takes part in the election");
     }
 
     synchronized void setLedHere(boolean led) {

@@ -128,8 +128,9 @@ public final class Leases implements Capability {
                     .setCause(failure instanceof CompletionException ? failure.getCause() : failure)
                     .addKeyValue("lease", name)
                     .log(
-                            "This node does not get the lease {}, because the arbiter fails. The work is done only by a"
-                                    + " node that reaches it. Check the database and its connection pool",
+                            "This node cannot acquire the lease {}, because the arbiter is failing. Only a node that"
+                                    + " reaches the arbiter does the work. Check the database and its connection"
+                                    + " pool",
                             name);
         }
     }
@@ -139,8 +140,8 @@ public final class Leases implements Capability {
             log.atWarn()
                     .addKeyValue("lease", name)
                     .log(
-                            "This node does not get the lease {}, because another node keeps it. The network may be"
-                                    + " partitioned, or a run of the job has not ended there",
+                            "This node cannot acquire the lease {}, because another node still holds it. The network"
+                                    + " may be partitioned, or a run of the job has not ended there",
                             name);
         }
     }

@@ -52,7 +52,7 @@ final class LockRequests {
         } else if (calls.size() >= Locks.MAX_CALLS) {
             fail(lease, Locks.MAX_CALLS + " other requests for locks wait on this node");
         } else if (!elections.use(name, inUse::contains)) {
-            fail(lease, LockElections.MAX_NAMES + " other locks are taken on this node");
+            fail(lease, LockElections.MAX_NAMES + " other locks are held on this node");
         } else {
             SchedulerTick tick = task == null ? null : ticks.onRequest(name, task, context.wallMillis());
             begin(new PendingLockRequest(

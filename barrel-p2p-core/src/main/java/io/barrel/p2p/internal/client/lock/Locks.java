@@ -250,7 +250,7 @@ public final class Locks implements Capability {
     private CompletionStage<ByteBuffer> onCopyRequest(Message message) {
         RunningLocks of = running;
         return of == null
-                ? CompletableFuture.failedFuture(new IllegalStateException("the node does not run"))
+                ? CompletableFuture.failedFuture(new IllegalStateException("the node is not running"))
                 : of.map.copy(message.from(), message.payload()).thenApply(stored -> ByteBuffer.allocate(0));
     }
 

@@ -144,7 +144,11 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
                 log.atWarn()
                         .setCause(Redaction.of(e))
                         .addKeyValue("map", name)
-                        .log("A {} of the map {} cannot be read here, and is hidden", what, name);
+                        .log(
+                                "A {} of the map {} cannot be deserialized on this node and is hidden. Check the key"
+                                        + " and value types of the map",
+                                what,
+                                name);
             }
             return Optional.empty();
         }

@@ -121,7 +121,7 @@ final class MapListenerDispatcher<K, V> {
                 executor.execute(this::run);
             } catch (RejectedExecutionException e) {
                 task.set(Task.NONE);
-                log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
+                log.atDebug().setCause(e).log("There are too many tasks, or the node is stopping");
                 if (map.isRunning()) {
                     // Otherwise it begins again with the next start.
                     retryExecutor.execute(this::scheduleDrain);

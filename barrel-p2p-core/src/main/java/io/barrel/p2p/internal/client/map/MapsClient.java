@@ -117,7 +117,7 @@ public final class MapsClient implements ReplicatedMaps, Capability {
         StateGateway node = running.get().orElse(null);
         if (node != null
                 && !node.state(MapsReplica.NAME, MapsReplica.class).sync().hasBeenSynchronized()) {
-            notRunning.warnNotSynchronized("tell whether the map " + map + " lacks a key");
+            notRunning.warnNotSynchronized("determine whether the map " + map + " lacks a key");
         }
     }
 

@@ -128,8 +128,9 @@ final class ActiveRuns {
             case WARN ->
                 overrun(of, run, log.atWarn())
                         .log(
-                                "{} {} is still running after {} s, and its next runs wait for it. If it hangs, interrupt"
-                                        + " it at the endpoint. A timeout does that for you, and allows a run that long",
+                                "{} {} is still running after {} s, and its next runs wait for it. If it hangs,"
+                                        + " interrupt it at the endpoint. Set a timeout to interrupt it"
+                                        + " automatically, or to allow runs this long",
                                 logPrefix,
                                 run.occurrence(),
                                 intervention.ranMillis() / 1_000);

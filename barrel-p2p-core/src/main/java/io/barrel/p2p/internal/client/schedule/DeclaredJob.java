@@ -93,7 +93,10 @@ final class DeclaredJob implements ScheduledJob {
             log.atError()
                     .setCause(e)
                     .addKeyValue("job", name)
-                    .log("The recurrence of the job {} failed, so the job does not run", name);
+                    .log(
+                            "The recurrence of the job {} failed, so the job does not run. It is evaluated again in"
+                                    + " a minute",
+                            name);
             return null;
         }
     }
@@ -108,8 +111,8 @@ final class DeclaredJob implements ScheduledJob {
             log.atWarn()
                     .addKeyValue("job", name)
                     .log(
-                            "The job {} has missed ticks of its former recurrence {} since {}. This node cannot read it, and"
-                                    + " counts those of the present one instead",
+                            "The job {} has missed ticks of its previous recurrence {} since {}. This node cannot"
+                                    + " parse that recurrence, and counts the ticks of the current one instead",
                             name,
                             previous.text(),
                             Instant.ofEpochMilli(previous.first()));

@@ -189,7 +189,7 @@ public final class PreparedReminders {
     private CompletableFuture<Applied> submit(ReplicaEntry entry) {
         ClaimPort node = running.get().orElse(null);
         if (node == null) {
-            return CompletableFuture.failedFuture(new IllegalStateException("this node does not run"));
+            return CompletableFuture.failedFuture(new IllegalStateException("this node is not running"));
         }
         return node.submit(new ApplyCommand(entry)).thenApply(answer -> {
             if (answer.outcome() == CommandResult.Outcome.FULL || answer.equals(ApplyCommand.AHEAD)) {

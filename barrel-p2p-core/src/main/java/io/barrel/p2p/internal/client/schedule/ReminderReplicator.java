@@ -73,9 +73,9 @@ public final class ReminderReplicator implements Capability {
 
     private CompletionStage<Void> copy(ByteBuffer entry, List<NodeId> to) {
         if (to.isEmpty()) {
-            return CompletableFuture.failedFuture(
-                    new NotCopiedException(
-                            "The reminder is on the disk of this node, but no neighbour has confirmed that it has it on its disk"));
+            return CompletableFuture.failedFuture(new NotCopiedException(
+                    "The reminder is on the disk of this node, but no neighbour has acknowledged a copy on"
+                            + " its own disk"));
         }
         return messaging
                 .request(to.get(0), ADDRESS, entry.duplicate(), REQUEST_TIMEOUT)

@@ -196,7 +196,7 @@ public final class RemindersClient implements Reminders, Capability {
     @Override
     public CompletionStage<Boolean> comeNow(String topic, String name) {
         ReminderNames.check(topic, name);
-        String what = "have the reminder " + name + " come";
+        String what = "fire the reminder " + name;
         ReminderCommand fireNow = new ReminderCommand.FireNow(topic, name);
         return change(
                         what,
@@ -259,7 +259,7 @@ public final class RemindersClient implements Reminders, Capability {
                 && running.get()
                         .filter(node -> !replica(node).sync().hasBeenSynchronized())
                         .isPresent()) {
-            notRunning.warnNotSynchronized("tell whether the topic " + topic + " lacks a reminder");
+            notRunning.warnNotSynchronized("determine whether the topic " + topic + " lacks a reminder");
         }
         return status(topic, name, state);
     }
@@ -385,7 +385,7 @@ public final class RemindersClient implements Reminders, Capability {
     private void submit(ReminderCommand command) {
         running.get()
                 .ifPresent(node -> node.submit(command).exceptionally(failure -> {
-                    log.atDebug().setCause(failure).log("{} was not taken", command);
+                    log.atDebug().setCause(failure).log("{} was not accepted", command);
                     return CommandResult.DONE;
                 }));
     }
@@ -410,7 +410,7 @@ public final class RemindersClient implements Reminders, Capability {
             claims.execute(() -> computePlan(request));
         } catch (RejectedExecutionException e) {
             // The plan is requested again later.
-            log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
+            log.atDebug().setCause(e).log("There are too many tasks, or the node is stopping");
         }
     }
 
@@ -426,7 +426,10 @@ public final class RemindersClient implements Reminders, Capability {
             log.atLevel(topic != null && topic.shouldReport(request.now()) ? Level.ERROR : Level.DEBUG)
                     .setCause(e)
                     .addKeyValue("topic", request.topic())
-                    .log("The recurrence of the reminder {} failed, so it does not come on this node", request.name());
+                    .log(
+                            "The recurrence of the reminder {} failed, so it does not fire on this node. Other nodes"
+                                    + " that handle the topic take over for ten minutes",
+                            request.name());
         }
     }
 

@@ -138,7 +138,7 @@ public final class SchedulesClient implements Schedules, Capability {
         ClaimPort node = running.get().orElse(null);
         if (node == null) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException("Cannot " + what + ": this node does not run"));
+                    new IllegalStateException("Cannot " + what + ": this node is not running"));
         }
         return node.submit(new ScheduleCommand.Operate(name, operation)).thenCompose(answer -> {
             JobOperationException.check(answer, what);
@@ -157,7 +157,7 @@ public final class SchedulesClient implements Schedules, Capability {
         running.get()
                 .ifPresent(node -> node.submit(command).handle((answer, failure) -> {
                     if (failure != null) {
-                        log.atDebug().setCause(failure).log("{} was not taken", command);
+                        log.atDebug().setCause(failure).log("{} was not accepted", command);
                     } else if (!answer.detail().isEmpty()) {
                         log.atWarn().log("This node does not run a job: {}", answer.detail());
                     }
@@ -221,7 +221,7 @@ public final class SchedulesClient implements Schedules, Capability {
     public void execute(Runnable task) {
         Executor to = executor;
         if (to == null) {
-            throw new RejectedExecutionException("the node does not run");
+            throw new RejectedExecutionException("the node is not running");
         }
         to.execute(task);
     }
@@ -319,7 +319,7 @@ public final class SchedulesClient implements Schedules, Capability {
         try {
             claims.execute(task);
         } catch (RejectedExecutionException e) {
-            log.atDebug().setCause(e).log("There are too many tasks, or the node stops");
+            log.atDebug().setCause(e).log("There are too many tasks, or the node is stopping");
         }
     }
 

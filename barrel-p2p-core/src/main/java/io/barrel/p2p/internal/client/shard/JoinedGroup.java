@@ -165,8 +165,9 @@ final class JoinedGroup implements ShardGroup, SeatListener {
                 log.atWarn()
                         .addKeyValue("shards", name)
                         .log(
-                                "Stopping before {} partitions of the group {} were released: they get lost. Make"
-                                        + " releasing faster, or raise ShardOptions.releaseThreads or claim.stop-timeout",
+                                "Stopping before {} partitions of the group {} were released: they are reported as"
+                                        + " lost. Make releasing faster, or raise ShardOptions.releaseThreads or"
+                                        + " claim.stop-timeout",
                                 lost,
                                 name);
             }
@@ -187,8 +188,8 @@ final class JoinedGroup implements ShardGroup, SeatListener {
             log.atWarn()
                     .addKeyValue("shards", name)
                     .log(
-                            "Stopping before lost has returned for {} partitions of the group {}, which other nodes may"
-                                    + " have by now. The calls go on as long as the JVM runs",
+                            "Stopping before ShardListener.lost has returned for {} partitions of the group {},"
+                                    + " which other nodes may own by now. The calls continue as long as the JVM runs",
                             left,
                             name);
         }

@@ -70,7 +70,7 @@ final class ListenerCallQueue {
         try {
             executor.execute(() -> work(of));
         } catch (RejectedExecutionException e) {
-            log.atDebug().setCause(e).log("The node stops, so a listener to shards gets no further thread");
+            log.atDebug().setCause(e).log("The node is stopping, so a shard listener gets no further thread");
             synchronized (this) {
                 workers -= of == generation ? 1 : 0;
             }

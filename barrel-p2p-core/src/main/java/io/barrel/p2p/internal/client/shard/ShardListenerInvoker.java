@@ -93,8 +93,8 @@ final class ShardListenerInvoker {
                             name,
                             switch (method) {
                                 case ACQUIRED -> "Nobody serves the partition until another attempt succeeds";
-                                case RELEASING -> "The partition gets lost, and is handed over";
-                                case LOST -> "Its work may go on beside that of the next owner";
+                                case RELEASING -> "The partition is reported as lost and handed over";
+                                case LOST -> "Its work may overlap with that of the next owner";
                             });
             return false;
         }
@@ -107,8 +107,8 @@ final class ShardListenerInvoker {
                 .addKeyValue("partition", partition)
                 .log(
                         "Releasing partition {} of the group {} did not end within the release timeout of {} ms. The"
-                                + " partition gets lost and is handed over, so two nodes may work on it. Make releasing"
-                                + " faster, or raise ShardOptions.releaseTimeout",
+                                + " partition is reported as lost and handed over, so two nodes may work on it. Make"
+                                + " releasing faster, or raise ShardOptions.releaseTimeout",
                         partition,
                         name,
                         releaseMillis());

@@ -35,7 +35,7 @@ public final class StreamAcceptor implements Capability {
     private final Supplier<Optional<? extends StreamPort>> running;
     private final Map<String, StreamHandler> byTag = new ConcurrentHashMap<>();
     private volatile Executor executor = task -> {
-        throw new RejectedExecutionException("the node does not run");
+        throw new RejectedExecutionException("the node is not running");
     };
 
     /**

@@ -139,7 +139,7 @@ public final class StreamsClient implements Streams {
         if (decoded.refusal() != null) {
             String detail = decoded.refusal() == StreamFailure.NO_HANDLER
                     ? "that node accepts no streams with this tag"
-                    : "that node has too many streams, or stops: try again later, or elsewhere";
+                    : "that node has too many streams, or is stopping: try again later, or elsewhere";
             throw new CompletionException(failure(decoded.refusal(), parameters, text(parameters, detail)));
         }
         return decoded;

@@ -84,7 +84,7 @@ public final class AddressMonitor {
         try {
             worker.execute(this::scan);
         } catch (RejectedExecutionException e) {
-            log.atDebug().log("The address is not checked: the node stops");
+            log.atDebug().log("The address is not checked: the node is stopping");
         }
     }
 
@@ -94,7 +94,7 @@ public final class AddressMonitor {
         try {
             loop.execute(() -> decide(now));
         } catch (RejectedExecutionException e) {
-            log.atDebug().log("The address is not needed: the node stops");
+            log.atDebug().log("The address is not needed: the node is stopping");
         }
     }
 

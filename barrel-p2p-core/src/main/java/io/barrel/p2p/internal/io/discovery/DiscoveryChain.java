@@ -147,7 +147,7 @@ public final class DiscoveryChain {
             }
         }
         if (!configured.isEmpty()) {
-            return "it goes on looking in " + String.join(" and ", configured);
+            return "it keeps looking in " + String.join(" and ", configured);
         }
         // Without the file backend, discovery.dir has no effect.
         return "barrel.p2p.contact-nodes" + (backends.isEmpty() ? "" : " or barrel.p2p.discovery.dir")

@@ -128,8 +128,8 @@ public final class DataDirectory implements AutoCloseable {
             log.atInfo()
                     .addKeyValue("node", self)
                     .log(
-                            "{} ran before with its clock {} ahead of the present time: the incarnation and the stamps"
-                                    + " of that run are discarded",
+                            "{} ran before with its clock {} ahead of the current time: the incarnation and the"
+                                    + " timestamps of that run are discarded",
                             self,
                             HumanDuration.of(clock.aheadMillis(latest)));
             state = state.upTo(clock.limit());

@@ -26,7 +26,7 @@ public final class FormatVersion {
         if (line.lookingAt() && Integer.parseInt(line.group(1)) > Integer.parseInt(header.substring(number))) {
             throw new NodeStartException(
                     NodeStartException.Kind.UNREADABLE_FILE,
-                    "The file " + file + " has format " + line.group(1) + ", which is of a later version.",
+                    "The file " + file + " has format " + line.group(1) + ", which a later version wrote.",
                     "Start the version that wrote it, or a later one.",
                     null);
         }

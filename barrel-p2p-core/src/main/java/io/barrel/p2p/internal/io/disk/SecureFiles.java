@@ -138,7 +138,8 @@ public final class SecureFiles {
                 log.atWarn()
                         .addKeyValue("directory", directory)
                         .log(
-                                "The directory {} was open to others (mode {}); its mode is 0700 now",
+                                "The directory {} was open to others (mode {}); its mode is 0700 now. Find out what"
+                                        + " changed the mode",
                                 directory,
                                 octal(permissions));
             } else if (FileSystemSupport.of(directory).keepsModes()) {

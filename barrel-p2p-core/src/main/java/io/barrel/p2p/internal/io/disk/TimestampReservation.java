@@ -50,7 +50,7 @@ public final class TimestampReservation {
         try {
             disk.execute(() -> save(next));
         } catch (RejectedExecutionException e) {
-            log.atDebug().log("No more stamps are reserved: the disk does not keep up, or the node stops");
+            log.atDebug().log("No more timestamps are reserved: the disk does not keep up, or the node is stopping");
         }
     }
 
@@ -65,8 +65,8 @@ public final class TimestampReservation {
         } catch (IOException e) {
             log.atWarn()
                     .setCause(e)
-                    .log("The latest stamp could not be written; if the clock is set back, the next start may"
-                            + " repeat some");
+                    .log("The latest timestamp could not be written to disk; if the clock is set back, the next"
+                            + " start may reuse timestamps");
         }
     }
 }

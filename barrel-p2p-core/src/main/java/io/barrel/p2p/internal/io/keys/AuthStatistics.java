@@ -78,7 +78,7 @@ public final class AuthStatistics {
         try {
             listener.accept(report);
         } catch (RuntimeException e) {
-            log.atError().setCause(e).log("A listener of handshakes failed");
+            log.atError().setCause(e).log("A handshake listener failed; please report this");
         }
     }
 

@@ -76,7 +76,8 @@ public final class FileTrustStore implements TrustStore {
         } catch (IOException e) {
             log.atWarn()
                     .setCause(e)
-                    .log("Pins that were made while the clock was ahead could not be given the present time");
+                    .log("Pins that were made while the clock was ahead could not be rewritten to disk with the"
+                            + " current time");
         }
     }
 

@@ -129,7 +129,7 @@ public final class KeyPairFiles {
                     "Make the directory writable for the user the node runs as, or configure another one.",
                     e);
         }
-        log.atInfo().addKeyValue("filePath", publicPath).log("Made a new {}: {}", what, publicPath);
+        log.atInfo().addKeyValue("filePath", publicPath).log("Generated a new {}: {}", what, publicPath);
         return pair;
     }
 
@@ -198,7 +198,7 @@ public final class KeyPairFiles {
     Pair replacedBy(Pair active) throws IOException {
         return newestBackup(pair -> !Arrays.equals(pair.publicBytes(), active.publicBytes()))
                 .orElseThrow(() -> new IllegalStateException("There is nothing to roll back to: no backup in "
-                        + backups.directory() + " differs from the present pair."));
+                        + backups.directory() + " differs from the current pair."));
     }
 
     /** The newest backup of a pair that matches. Exceptions as of {@link #replacedBy}. */

@@ -141,8 +141,9 @@ public final class NodeKeys implements KeyRotation {
                     .setCause(e)
                     .addKeyValue("node", node)
                     .log(
-                            "The identity was rotated while the clock was ahead, and this cannot be signed again with"
-                                    + " the present time: pin the new key of {} on peers that know an earlier one",
+                            "The identity was rotated while the clock was ahead, and the rotation cannot be signed"
+                                    + " again with the current time: pin the new key of {} on peers that know an"
+                                    + " earlier one",
                             node);
             return false;
         }
@@ -171,7 +172,7 @@ public final class NodeKeys implements KeyRotation {
         log.atInfo()
                 .addKeyValue("node", node)
                 .addKeyValue("fingerprint", next.fingerprint())
-                .log("Took a new certificate from its source");
+                .log("Loaded a new certificate from its source");
     }
 
     @Override

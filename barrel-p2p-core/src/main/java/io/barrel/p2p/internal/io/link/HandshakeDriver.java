@@ -118,7 +118,7 @@ public abstract class HandshakeDriver {
     /** The handshake has timed out. */
     public final void onTimeout() {
         feed(new HandshakeInput.TimedOut());
-        fail(AuthFailure.HANDSHAKE_TIMEOUT, "the handshake did not end within its budget");
+        fail(AuthFailure.HANDSHAKE_TIMEOUT, "the handshake timed out");
     }
 
     /**

@@ -156,7 +156,7 @@ final class Authentication extends HandshakeDriver {
         log.atError()
                 .addKeyValue("address", remoteAddress())
                 .setCause(cause)
-                .log("The authentication handshake with {} failed here", remoteAddress());
+                .log("The authentication handshake with {} failed on this node; please report this", remoteAddress());
     }
 
     @Override

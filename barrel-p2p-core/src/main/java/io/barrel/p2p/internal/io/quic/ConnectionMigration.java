@@ -153,7 +153,7 @@ final class ConnectionMigration {
             // The peer may send to the new port by now.
             keepAlive.ping();
         }
-        String what = connection.dialled() ? "nothing came to the new port" : "that node did not move it";
+        String what = connection.dialled() ? "nothing arrived at the new port" : "that node did not move it";
         end(failure(Reason.TIMEOUT, what + " within " + timeoutMillis + " ms"));
     }
 

@@ -58,7 +58,7 @@ final class DataLanes {
                     connection.channel().alloc(),
                     lane < Link.LANES ? 0 : Link.LANE_HIGH_WATER,
                     () -> onWritten(lane),
-                    () -> owner.broken("a data stream does not take what is written"));
+                    () -> owner.broken("a data stream does not accept writes"));
             writers[lane] = writer;
             if (enabled) {
                 open(writer);

@@ -203,7 +203,7 @@ final class Dial implements HandshakeDriver.DialHandle {
     /** Ends the dial and whatever belongs to it. */
     void abandon(DialFailure failure) {
         end(refusal == null ? failure : refusal);
-        closeAttempts(CloseReason.NONE, "the dial was given up");
+        closeAttempts(CloseReason.NONE, "the dial was cancelled");
     }
 
     /** The authentication failed: the wanted node may be at another address. */

@@ -49,7 +49,7 @@ final class Dialler {
         if (connections.isClosing()) {
             reject(request, "the transport is closing");
         } else if (inFlight.size() >= MAX_DIALS) {
-            reject(request, MAX_DIALS + " dials are under way");
+            reject(request, MAX_DIALS + " dials are in progress");
         } else {
             Dial dial = new Dial(this, connections, request, loop);
             inFlight.add(dial);

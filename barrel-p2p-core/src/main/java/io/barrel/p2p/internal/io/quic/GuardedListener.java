@@ -74,7 +74,10 @@ final class GuardedListener implements TransportListener {
             if (input == Input.LOCAL || LinkageProblem.in(e).isPresent()) {
                 onFatalError.accept(e);
             }
-            log.atError().addKeyValue("call", call).setCause(e).log("A listener of the transport failed");
+            log.atError()
+                    .addKeyValue("call", call)
+                    .setCause(e)
+                    .log("A listener of the transport failed; please report this");
         }
     }
 

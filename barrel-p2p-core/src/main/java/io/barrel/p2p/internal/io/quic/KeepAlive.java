@@ -152,15 +152,15 @@ final class KeepAlive {
             log.atWarn()
                     .addKeyValue("peer", peer)
                     .log(
-                            "Small packets reach {}, frames do not; the link is replaced. The path to it must carry an"
-                                    + " MTU of 1,280 bytes",
+                            "Small packets reach {}, frames do not; the link is replaced. The path to it must carry"
+                                    + " an MTU of 1,280 bytes: check tunnels and firewalls",
                             peer);
             connection.lost("small packets arrive, frames do not");
         } else if (action == StallDetector.Action.UNBLOCK) {
             log.atInfo()
                     .addKeyValue("peer", peer)
-                    .log("QUIC takes no more frames for {}, which answers; the link is replaced", peer);
-            connection.lost("QUIC takes no more frames");
+                    .log("QUIC accepts no more frames for {}, although the peer answers; the link is replaced", peer);
+            connection.lost("QUIC accepts no more frames");
         }
         return action == StallDetector.Action.PROBE;
     }

@@ -57,7 +57,7 @@ final class LinkageGuard {
 
     private static void failed(Throwable failure) {
         check(failure);
-        log.atError().setCause(failure).log("A task of a QUIC connection failed");
+        log.atError().setCause(failure).log("A task of a QUIC connection failed; please report this");
     }
 
     /** The last handler of a pipeline: checks what those before it throw. */

@@ -88,7 +88,7 @@ final class NettyLoop implements Loop {
                 fail(e);
             } catch (Throwable e) {
                 fail(e);
-                log.atError().setCause(e).log("A task of the node's loop failed");
+                log.atError().setCause(e).log("A task of the node's loop failed; please report this");
             }
         };
     }

@@ -208,7 +208,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
         if (authentication != null) {
             authentication.onTimeout();
         } else {
-            close(CloseReason.AUTHENTICATION, "the QUIC handshake did not end within the handshake budget");
+            close(CloseReason.AUTHENTICATION, "the QUIC handshake timed out");
         }
     }
 
@@ -363,12 +363,12 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
 
     private void onChannelClosed() {
         if (peerClose == null) {
-            lost(channel.isTimedOut() ? "nothing was heard for the QUIC idle timeout" : "the connection broke");
+            lost(channel.isTimedOut() ? "nothing was received within the QUIC idle timeout" : "the connection broke");
         } else if (peerClose.isApplicationClose()) {
             CloseReason reason = CloseReason.ofCode(peerClose.error());
             end(new LinkEnd(LinkEnd.By.PEER, reason), CloseReason.NONE, "the peer closed it (" + reason + ")");
         } else if (link == null && peerClose.error() == APPLICATION_ERROR) {
-            end(new LinkEnd(LinkEnd.By.PEER, CloseReason.NONE), CloseReason.NONE, "the peer gave it up");
+            end(new LinkEnd(LinkEnd.By.PEER, CloseReason.NONE), CloseReason.NONE, "the peer aborted it");
         } else {
             lost("the peer closed it with transport error " + peerClose.error());
         }

@@ -79,7 +79,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
                 connection.channel().alloc(),
                 0,
                 () -> {},
-                () -> broken("the control stream does not take what is written"));
+                () -> broken("the control stream does not accept writes"));
         this.lanes = new DataLanes(connection, new LaneOwner());
         if (!connection.dialled()) {
             // The dialler opened the control stream: it has the link.

@@ -221,7 +221,9 @@ final class QuicTransport implements TransportProvider.Bound {
             tls.close();
         } else {
             group.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-            log.atWarn().log("The transport was not closed in time; the port is free when the process ends");
+            log.atWarn()
+                    .log("The transport was not closed in time; the port is free when the process ends. This happens if"
+                            + " the application's jar was replaced while it ran");
         }
         resolver.closeAndJoin();
     }

@@ -56,7 +56,7 @@ public record DurableStates(SyncView maps, SyncView reminders) {
     public String tooLarge() {
         return "This node cannot hold the maps and reminders of its cluster: "
                 + maps.memory().exhaustedMessage()
-                + ". It stays unsynchronized, runs no jobs or reminders, and takes no hand-over, until it is restarted"
-                + " with more or entries are removed";
+                + ". It stays unsynchronized, runs no jobs or reminders, and accepts no hand-over, until it is"
+                + " restarted with more memory or entries are removed";
     }
 }

@@ -90,7 +90,8 @@ public final class SqliteStore implements EntryStore {
                 log.atError()
                         .addKeyValue("filePath", damaged)
                         .log(
-                                "{} was damaged and is now {}. {} entries could be read; nodes that have the others send them",
+                                "{} was damaged and is now {}. {} entries could be read; the others are restored"
+                                        + " from nodes that have them, and are lost if none does. Check the disk",
                                 file,
                                 damaged.getFileName(),
                                 rows.size());
@@ -173,8 +174,9 @@ public final class SqliteStore implements EntryStore {
             log.atWarn()
                     .addKeyValue("filePath", file)
                     .log(
-                            "{} could not be rebuilt: {}. Nothing is lost, but large values take more disk space. The"
-                                    + " next start tries again",
+                            "{} could not be rebuilt: {}. Nothing is lost, but large values take more disk space."
+                                    + " The next start tries again, and needs as much free disk space as the entries"
+                                    + " use",
                             file,
                             isFull(e) ? "its disk is full" : e.getMessage());
         }
@@ -271,7 +273,7 @@ public final class SqliteStore implements EntryStore {
         try {
             fresh.migrate(format, software, migrations.get(format - 2));
         } catch (SQLException e) {
-            throw new SQLException("it cannot be brought to format " + format + ": " + e.getMessage(), e);
+            throw new SQLException("it cannot be migrated to format " + format + ": " + e.getMessage(), e);
         }
     }
 
@@ -286,7 +288,10 @@ public final class SqliteStore implements EntryStore {
                 identity = null;
                 log.atError()
                         .addKeyValue("filePath", file)
-                        .log("{} was deleted or replaced while the node runs. All entries are written again", file);
+                        .log(
+                                "{} was deleted or replaced while the node runs. All entries are written again, so"
+                                        + " nothing is lost. Check the volume",
+                                file);
                 return false;
             }
             add(changes.iterator());
@@ -370,7 +375,11 @@ public final class SqliteStore implements EntryStore {
             log.atError()
                     .setCause(damage)
                     .addKeyValue("filePath", damaged)
-                    .log("{} was damaged and is now {}. All entries are written again", file, damaged.getFileName());
+                    .log(
+                            "{} was damaged and is now {}. All entries are written again, so nothing is lost. Check"
+                                    + " the disk",
+                            file,
+                            damaged.getFileName());
             return false;
         } catch (IOException e) {
             throw failure(FileProblem.of(e), e);
@@ -381,13 +390,13 @@ public final class SqliteStore implements EntryStore {
         if (isFull(cause)) {
             return new StoreException(
                     Reason.DISK_FULL,
-                    "The disk of " + file + " is full. Free some space; the node then goes on by itself.",
+                    "The disk of " + file + " is full. Free some space; the node then recovers automatically.",
                     cause);
         }
         return new StoreException(
                 Reason.FAILED,
-                file + " cannot be written: " + problem + ". Look at the disk and at its permissions; the node tries"
-                        + " again by itself.",
+                file + " cannot be written: " + problem
+                        + ". Check the disk and its permissions; the node retries automatically.",
                 cause);
     }
 

@@ -26,7 +26,7 @@ final class RefusalAdvice {
             case UNTRUSTED_KEY ->
                 "whose key is not pinned there, where barrel.p2p.auth.trust-mode is strict: pin it there";
             case SIGNATURE_INVALID ->
-                "whose signature does not verify there: look for a proxy in between that ends TLS";
+                "whose signature does not verify there: look for a proxy in between that terminates TLS";
             case TIMESTAMP_SKEW ->
                 "whose clock is off by more than barrel.p2p.auth.timestamp-window: check the clocks of" + " both hosts";
             case HANDSHAKE_TIMEOUT ->
@@ -40,8 +40,8 @@ final class RefusalAdvice {
                 "because only one of the two requires Ed25519: check barrel.p2p.auth.enabled and"
                         + " barrel.p2p.auth.cookie-only-nodes";
             case CHANNEL_BINDING_FAILED ->
-                "because both show the same TLS certificate, or one shows none: give each node a barrel.p2p.data-dir or"
-                        + " barrel.p2p.tls.ssl-bundle of its own";
+                "because both present the same TLS certificate, or one presents none: give each node a"
+                        + " barrel.p2p.data-dir or barrel.p2p.tls.ssl-bundle of its own";
             case CLUSTER_MISMATCH ->
                 "because it belongs to another cluster: check barrel.p2p.cluster-name and the contacts";
             case RING_SIZE_MISMATCH -> "because the ring sizes differ: check BarrelP2pConfig.ringSize";

@@ -64,7 +64,7 @@ final class ClientSide {
             calls.reject(
                     call,
                     MessagingFailure.OVERLOADED,
-                    full + "; send more slowly, for instance after the futures of earlier ones");
+                    full + "; apply backpressure, for instance by waiting for the futures of earlier messages");
             return;
         }
         call.conversation = conversation;

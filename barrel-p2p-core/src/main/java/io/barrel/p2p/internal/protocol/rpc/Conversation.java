@@ -125,12 +125,12 @@ final class Conversation {
     String overloadReason(OutboundMessage next, MessagingConfig config, NodeMemory memory) {
         int messages = messages();
         if (messages + next.messageCount > config.queueLength()) {
-            return messages + " messages wait already, and messaging.queue-length allows no more";
+            return messages + " messages are already queued, and messaging.queue-length allows no more";
         }
         long sum = sendWindow.queuedBytes() + next.bytes();
         // The caller of a request may wait for its reply before it sends more, so requests are exempt.
         if (next.kind.isCast() && sum > config.queueBytes()) {
-            return sendWindow.queuedBytes() + " bytes wait already, and messaging.queue-bytes allows "
+            return sendWindow.queuedBytes() + " bytes are already queued, and messaging.queue-bytes allows "
                     + config.queueBytes();
         }
         if (memory.received().used() > memory.received().max()) {
@@ -139,8 +139,9 @@ final class Conversation {
         }
         return sum <= SendWindow.WINDOW_BYTES || memory.sent().isFairShare(sum)
                 ? null
-                : sendWindow.queuedBytes() + " bytes wait already, which leaves too little to other addresses:"
-                        + " a larger heap or memory.heap-percent allows more";
+                : sendWindow.queuedBytes()
+                        + " bytes are already queued, which leaves too little to other addresses: a larger heap or"
+                        + " memory.heap-percent allows more";
     }
 
     /** Whether nothing is queued, in flight or being handled. */

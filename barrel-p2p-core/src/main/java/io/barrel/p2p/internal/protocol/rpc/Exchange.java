@@ -209,7 +209,7 @@ public final class Exchange {
         int lane = Conversation.lane(frame.address(), ports.lanes());
         if (stopped) {
             // This exchange would not learn when its handler ends, and the memory would stay reserved after a restart.
-            ackingSender.refuse(session.node, lane, frame, MessagingFailure.UNREACHABLE, "that node stops");
+            ackingSender.refuse(session.node, lane, frame, MessagingFailure.UNREACHABLE, "that node is stopping");
             return null;
         }
         boolean hasCapacity =
@@ -339,7 +339,7 @@ public final class Exchange {
     private void stop() {
         stopped = true;
         for (PeerSession session : sessions.values()) {
-            clientSide.failAll(session, MessagingFailure.STOPPED, "this node stops");
+            clientSide.failAll(session, MessagingFailure.STOPPED, "this node is stopping");
             serverSide.stop(session);
         }
         sessions.clear();

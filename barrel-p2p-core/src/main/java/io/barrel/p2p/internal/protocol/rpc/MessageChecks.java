@@ -58,7 +58,7 @@ public final class MessageChecks {
         requireAddress(address);
         if (address.startsWith(Messaging.RESERVED_PREFIX)) {
             throw new IllegalArgumentException("addresses that begin with " + Messaging.RESERVED_PREFIX
-                    + " are reserved for the cluster, choose another than " + address);
+                    + " are reserved for the cluster, choose an address other than " + address);
         }
     }
 }

@@ -99,8 +99,8 @@ final class PendingCalls {
         return parent != null
                         && parent.message().wantsReply()
                         && parent.message().from().equals(call.to())
-                ? ", and a request of that node is being handled here: if it comes from a handler that waits on another thread, or"
-                        + " from a node of release 99ba390, each waits for the other"
+                ? ", and a request of that node is being handled here: if it comes from a handler that waits"
+                        + " on another thread, or from a node of release 99ba390, the two are deadlocked"
                 : "";
     }
 }

@@ -164,8 +164,7 @@ final class ServerSide {
                 ? new ExchangeOutput.Refuse(
                         next,
                         MessagingFailure.REMOTE_ERROR,
-                        next.depth()
-                                + " handlers wait for the answer, each for the next: they ask each other in a circle",
+                        next.depth() + " handlers wait for the answer, each for the next: their requests form a cycle",
                         RemoteErrorException.ENDLESS,
                         first)
                 : new ExchangeOutput.DeliverOutOfOrder(next, first);

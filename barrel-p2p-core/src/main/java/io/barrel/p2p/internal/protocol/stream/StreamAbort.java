@@ -17,12 +17,12 @@ public record StreamAbort(StreamFailure failure, int code, boolean byPeer) {
         String who = byPeer ? "that node" : "this node";
         String detail = switch (failure) {
             case RESET -> who + " reset it with code " + code;
-            case IDLE -> "no byte came or went for longer than its idle timeout";
+            case IDLE -> "no data was sent or received for longer than its idle timeout";
             case EXPIRED -> "it lasted longer than its lifetime";
             case LOST -> "that node has ended or cannot be reached any more";
             case STOPPED -> who + " stops";
             case OVERLOADED ->
-                "the application wrote without waiting: write more when the stage of the last write is complete";
+                "the application wrote without waiting: wait for the CompletionStage of the previous write";
             case UNREACHABLE, UNSUPPORTED, NO_HANDLER, REFUSED, TIMEOUT -> failure.word();
         };
         return new StreamException(

@@ -59,7 +59,9 @@ public final class AdmissionController {
         } catch (RejectedExecutionException e) {
             log.atWarn()
                     .addKeyValue("peer", candidate.node())
-                    .log("{} is refused: too many peers wait for the admission policies", candidate.node());
+                    .log(
+                            "{} is refused: too many peers wait for the admission policies, which are too slow",
+                            candidate.node());
             callback.accept(AuthFailure.REJECTED);
         }
     }
@@ -87,7 +89,7 @@ public final class AdmissionController {
             } catch (RejectedExecutionException e) {
                 log.atDebug()
                         .addKeyValue("peer", candidate.node())
-                        .log("The answer of the admission policies is not needed: the node stops");
+                        .log("The answer of the admission policies is not needed: the node is stopping");
             }
         }
 

@@ -126,7 +126,7 @@ public final class CertificateManager {
         try {
             loop.execute(ports.renewLinks());
         } catch (RejectedExecutionException e) {
-            log.atDebug().log("Links are not replaced: the node stops");
+            log.atDebug().log("Links are not replaced: the node is stopping");
         }
     }
 
@@ -171,9 +171,9 @@ public final class CertificateManager {
                 ? "rotate it, or set tls.auto-rotate-before to have it rotated automatically"
                 : "renew it in " + source.origin();
         if (expired) {
-            log.atError().addKeyValue("node", keys.node()).log("The TLS certificate ended at {}: {}", end, remedy);
+            log.atError().addKeyValue("node", keys.node()).log("The TLS certificate expired at {}: {}", end, remedy);
         } else {
-            log.atWarn().addKeyValue("node", keys.node()).log("The TLS certificate ends at {}: {}", end, remedy);
+            log.atWarn().addKeyValue("node", keys.node()).log("The TLS certificate expires at {}: {}", end, remedy);
         }
     }
 
@@ -187,7 +187,8 @@ public final class CertificateManager {
                             .setCause(e)
                             .addKeyValue("node", keys.node())
                             .log(
-                                    "The TLS certificate ends at {} and could not be rotated; that is tried again in {} min",
+                                    "The TLS certificate expires at {} and could not be rotated; retrying in {} min."
+                                            + " Check the disk",
                                     end,
                                     TimeUnit.MILLISECONDS.toMinutes(CHECK_PERIOD));
                 } finally {
@@ -196,7 +197,9 @@ public final class CertificateManager {
             });
         } catch (RejectedExecutionException e) {
             rotating.set(false);
-            log.atWarn().addKeyValue("node", keys.node()).log("The disk is too busy to rotate the TLS certificate now");
+            log.atWarn()
+                    .addKeyValue("node", keys.node())
+                    .log("The disk is too busy to rotate the TLS certificate now; the rotation is retried");
         }
     }
 }

@@ -119,7 +119,7 @@ public final class ClockSkewMonitor {
 
     private void reportCorrected(ClockSkewReport update) {
         if (update.subject() == ClockSkewReport.Subject.SELF) {
-            log.atInfo().addKeyValue("node", self).log("This node's clock is right again");
+            log.atInfo().addKeyValue("node", self).log("This node's clock is correct again");
         } else {
             log.atInfo().addKeyValue("node", self).log("The clocks of {} agree again", names(update.nodes(), true));
         }

@@ -109,7 +109,11 @@ public final class NodeAuthenticator implements Authenticator {
                 runOnLoop(node, () -> callback.accept(refusal));
             });
         } catch (RejectedExecutionException e) {
-            log.atWarn().addKeyValue("peer", node).log("No pin for {}: the disk does not keep up", node);
+            log.atWarn()
+                    .addKeyValue("peer", node)
+                    .log(
+                            "Cannot pin the key of {}: the disk does not keep up. The peer is refused and will retry",
+                            node);
             callback.accept(AuthFailure.INTERNAL_ERROR);
         }
     }
@@ -118,7 +122,7 @@ public final class NodeAuthenticator implements Authenticator {
         try {
             loop.execute(callback);
         } catch (RejectedExecutionException e) {
-            log.atDebug().addKeyValue("peer", node).log("The result of pinning is not needed: the node stops");
+            log.atDebug().addKeyValue("peer", node).log("The result of pinning is not needed: the node is stopping");
         }
     }
 
@@ -137,7 +141,7 @@ public final class NodeAuthenticator implements Authenticator {
             reportNewKey(node, before.map(Pin::publicKey).orElse(null), change.publicKey());
             return null;
         } catch (TrustStoreFullException e) {
-            log.atWarn().addKeyValue("peer", node).log("No pin for {}: {}", node, e.getMessage());
+            log.atWarn().addKeyValue("peer", node).log("Cannot pin the key of {}: {}", node, e.getMessage());
             return AuthFailure.REJECTED;
         } catch (UncheckedIOException e) {
             logDiskFailure(node, e);
@@ -153,7 +157,7 @@ public final class NodeAuthenticator implements Authenticator {
                     .addKeyValue("peer", node)
                     .log("New peers are refused until their keys can be pinned again: {}", failure.getMessage());
         }
-        log.atDebug().addKeyValue("peer", node).setCause(failure).log("No pin for {}", node);
+        log.atDebug().addKeyValue("peer", node).setCause(failure).log("Cannot pin the key of {}", node);
     }
 
     private void reportNewKey(NodeId node, @Nullable PublicKey old, PublicKey key) {
@@ -167,7 +171,10 @@ public final class NodeAuthenticator implements Authenticator {
                     .addKeyValue("peer", node)
                     .addKeyValue("oldFingerprint", old.fingerprint())
                     .addKeyValue("fingerprint", key.fingerprint())
-                    .log("{} has a new key, signed by its old one: it is pinned instead", node);
+                    .log(
+                            "{} has a new key, signed by its old one: it is pinned instead. If no operator rotated"
+                                    + " that key, it was stolen",
+                            node);
             events.accept(new PeerKeySucceeded(node, old.fingerprint(), key.fingerprint()));
         }
     }

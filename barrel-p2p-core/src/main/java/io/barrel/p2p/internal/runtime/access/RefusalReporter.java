@@ -49,7 +49,7 @@ public final class RefusalReporter {
     /** What the sender can do about a refusal; refusals of other kinds are not reported to it. */
     private static final Map<String, String> ADVICE = Map.of(
             Refusal.CLOCK_SKEW.label(),
-            "its time stamp is further ahead of the clock there than barrel.p2p.replica.max-clock-skew; check the"
+            "its timestamp is further ahead of the clock there than barrel.p2p.replica.max-clock-skew; check the"
                     + " clocks of both hosts",
             Refusal.TOO_LARGE.label(),
             "it is too large; shorten barrel.p2p.metadata, or the metadata of the service",

@@ -129,7 +129,7 @@ public final class RevocationManager implements Revocations {
                 }
             });
         } catch (RejectedExecutionException e) {
-            IOException why = new IOException("the disk does not keep up, or the node stops", e);
+            IOException why = new IOException("the disk does not keep up, or the node is stopping", e);
             request.fail(writeFailure(why));
         }
     }
@@ -150,11 +150,12 @@ public final class RevocationManager implements Revocations {
                 } catch (IOException e) {
                     log.atError()
                             .setCause(e)
-                            .log("Revocations could not be written; they are in force until this node stops");
+                            .log("Revocations could not be written; they are in force until this node stops."
+                                    + " Check the disk");
                 }
             });
         } catch (RejectedExecutionException e) {
-            log.atWarn().log("Revocations are not written now: the disk does not keep up, or the node stops");
+            log.atWarn().log("Revocations are not written now: the disk does not keep up, or the node is stopping");
         }
     }
 

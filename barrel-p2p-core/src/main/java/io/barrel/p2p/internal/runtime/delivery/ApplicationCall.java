@@ -56,14 +56,14 @@ abstract class ApplicationCall extends OutboundCall {
     final MessagingException exception(ExchangeOutput.CallFailed failed) {
         MessagingFailure failure = failed.failure();
         String advice = switch (failure) {
-            case UNKNOWN_NODE -> "; the roster lists the members";
+            case UNKNOWN_NODE -> "; Roster lists the members";
             case UNREACHABLE ->
                 wasSent()
-                        ? "; it may have been handled: repeat it only if that does no harm"
+                        ? "; it may have been handled: retry only if the handler is idempotent"
                         : "; it was not handled: try again later, or elsewhere";
             case TIMEOUT ->
                 wasSent()
-                        ? "; it may have been handled: repeat it only if that does no harm, or allow more time"
+                        ? "; it may have been handled: retry only if the handler is idempotent, or allow more" + " time"
                         : "; it was not handled: try again later, or elsewhere, or allow more time";
             case REJECTED -> "; it was not handled: try again later, or elsewhere";
             case TOO_LARGE -> "; send larger content in parts";

@@ -60,7 +60,7 @@ public final class ApplicationStreams implements StreamPort {
     private final MemoryBudget written;
 
     private final InFlightLimit limit = new InFlightLimit("new streams", MAX_OPENING);
-    private final InFlightLimit statusCalls = new InFlightLimit("looks at streams", MAX_STATUS_CALLS);
+    private final InFlightLimit statusCalls = new InFlightLimit("queries of streams", MAX_STATUS_CALLS);
     private final Map<NodeId, PeerStreams> byPeer = new HashMap<>();
     private final Set<NodeId> relinking = new HashSet<>();
     private final PeerStreams.Owner owner = new PeerStreamsOwner();
@@ -103,7 +103,7 @@ public final class ApplicationStreams implements StreamPort {
                 LoopCall.Task.of(
                         request -> begin(terms, request),
                         full -> rejection(StreamFailure.OVERLOADED, terms, full),
-                        () -> rejection(StreamFailure.STOPPED, terms, "this node stops")));
+                        () -> rejection(StreamFailure.STOPPED, terms, "this node is stopping")));
     }
 
     @Override
@@ -113,8 +113,8 @@ public final class ApplicationStreams implements StreamPort {
                 0,
                 LoopCall.Task.of(
                         request -> request.complete(snapshots()),
-                        full -> new IllegalStateException("Cannot look at streams: " + full + ", try again later"),
-                        () -> new IllegalStateException("Cannot look at streams: this node has stopped")));
+                        full -> new IllegalStateException("Cannot list the streams: " + full + ", try again later"),
+                        () -> new IllegalStateException("Cannot list the streams: this node has stopped")));
     }
 
     private List<StreamStatus> snapshots() {

@@ -85,7 +85,7 @@ public final class BroadcastQueue {
             @Override
             public Exception rejectedException(String full) {
                 return new GossipException(self + " cannot publish to " + broadcast.topic() + ": " + full
-                        + ". Publish more slowly, for instance after the futures of earlier broadcasts");
+                        + ". Apply backpressure, for instance by waiting for the futures of earlier broadcasts");
             }
 
             @Override

@@ -86,7 +86,7 @@ public final class CommandQueue {
                 LoopCall.Task.of(
                         request -> begin(command, request),
                         full -> new IllegalStateException(
-                                self + " cannot take a change: " + full + ", try again later"),
+                                self + " cannot accept a change: " + full + ", try again later"),
                         () -> new IllegalStateException(self + " stopped")));
     }
 

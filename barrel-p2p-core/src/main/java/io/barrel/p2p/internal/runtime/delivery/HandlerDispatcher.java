@@ -219,7 +219,7 @@ final class HandlerDispatcher {
 
     private void reject(Delivery delivery, Mailbox mailbox) {
         ExchangeInput response =
-                new ExchangeInput.Failed(delivery, MessagingFailure.REJECTED, "that node has too much to do, or stops");
+                new ExchangeInput.Failed(delivery, MessagingFailure.REJECTED, "that node is overloaded or stopping");
         finish(delivery, mailbox, response);
     }
 

@@ -39,7 +39,7 @@ record HandlerFailure(Throwable thrown, String text, String error, ByteBuffer pa
             // Each handler would add the message of the next one, and the reason would be cut off at the end.
             return new HandlerFailure(
                     failure,
-                    "handlers ask each other in a circle, and each waits for the next",
+                    "handlers are deadlocked: their requests form a cycle",
                     RemoteErrorException.ENDLESS,
                     payload);
         }

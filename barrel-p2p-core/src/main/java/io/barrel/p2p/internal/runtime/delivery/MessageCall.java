@@ -87,7 +87,7 @@ final class MessageCall extends ApplicationCall implements LoopCall.Task<ByteBuf
     @Override
     public Exception stoppedException() {
         messages.recordResult(wantsReply(), MessagingFailure.STOPPED, elapsedNanos());
-        return exception(MessagingFailure.STOPPED, "this node does not run");
+        return exception(MessagingFailure.STOPPED, "this node is not running");
     }
 
     private long elapsedNanos() {

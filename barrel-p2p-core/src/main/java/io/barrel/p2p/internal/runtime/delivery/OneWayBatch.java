@@ -138,7 +138,7 @@ final class OneWayBatch extends LoopTask {
     protected void stop() {
         seal();
         BatchCall stopped = call == null ? new BatchCall(EMPTY, null) : call;
-        stopped.fail(MessagingFailure.STOPPED, "this node does not run");
+        stopped.fail(MessagingFailure.STOPPED, "this node is not running");
     }
 
     private void fail(Throwable failure) {

@@ -70,7 +70,7 @@ final class LocalIncarnation {
         log.atDebug()
                 .addKeyValue("node", context.self().node())
                 .addKeyValue("incarnation", incarnation)
-                .log("The clock was {} ahead and is right now", HumanDuration.of(setBack.aheadMillis()));
+                .log("The clock was {} ahead and is now correct", HumanDuration.of(setBack.aheadMillis()));
         disk.execute(() -> {
             context.trust.correctDates();
             if (context.keys.resignSuccession()) {
@@ -88,7 +88,8 @@ final class LocalIncarnation {
                     .setCause(e)
                     .addKeyValue("node", context.self().node())
                     .log(
-                            "Incarnation {} could not be written; peers may take the next start for an earlier one",
+                            "Incarnation {} could not be written to disk; peers may mistake the next start for an"
+                                    + " earlier one",
                             incarnation);
         }
     }

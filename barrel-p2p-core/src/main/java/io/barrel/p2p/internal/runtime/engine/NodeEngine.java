@@ -472,7 +472,7 @@ public final class NodeEngine
         } catch (ExecutionException | TimeoutException e) {
             log.atWarn()
                     .addKeyValue("node", context.self().node())
-                    .log("Leaving did not end in time; peers will see this node as down ({})", e.toString());
+                    .log("The graceful leave timed out; peers will see this node as down ({})", e.toString());
         }
     }
 }

@@ -76,8 +76,9 @@ final class SyncLog {
             log.atLevel(timedOut.entries() == 0 ? Level.DEBUG : Level.WARN)
                     .addKeyValue("node", self)
                     .log(
-                            "No other node has answered for {}: this one goes on with its own {} entries of {}, which"
-                                    + " lack what other nodes have changed meanwhile",
+                            "No other node has answered for {}: this one continues with its own {} entries of {},"
+                                    + " which may be stale. This is normal for the first node of a cluster that"
+                                    + " restarts",
                             HumanDuration.of(timedOut.millis()),
                             timedOut.entries(),
                             what);
@@ -86,8 +87,9 @@ final class SyncLog {
         log.atWarn()
                 .addKeyValue("node", self)
                 .log(
-                        "The node from which this one was copying {} entries of {} is gone, and no other has answered for"
-                                + " {}. This node goes on with {}; the rest follows if a node that has it comes back",
+                        "The node from which this one was copying {} entries of {} is gone, and no other has"
+                                + " answered for {}. This node continues with {}; the rest follows if a node that"
+                                + " has it comes back",
                         timedOut.offered(),
                         what,
                         HumanDuration.of(timedOut.millis()),

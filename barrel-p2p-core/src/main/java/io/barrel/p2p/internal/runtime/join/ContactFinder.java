@@ -128,8 +128,8 @@ public final class ContactFinder {
                     () -> search.onLookupDone(Map.of("discovery", "it took longer than " + LOOKUP_TIMEOUT + " ms")),
                     LOOKUP_TIMEOUT);
         } catch (RejectedExecutionException e) {
-            loop.execute(
-                    () -> search.onLookupDone(Map.of("discovery", "too many look-ups are waiting, or the node stops")));
+            loop.execute(() ->
+                    search.onLookupDone(Map.of("discovery", "too many look-ups are waiting, or the node is stopping")));
         }
         return search.attempts;
     }
@@ -140,7 +140,10 @@ public final class ContactFinder {
             Map<String, String> failures = source.contacts(contact -> runOnLoop(() -> search.add(contact)));
             runOnLoop(() -> search.onLookupDone(failures));
         } catch (IOException | RuntimeException e) {
-            log.atWarn().addKeyValue("node", self.get().node()).setCause(e).log("Looking for contacts failed");
+            log.atWarn()
+                    .addKeyValue("node", self.get().node())
+                    .setCause(e)
+                    .log("Looking for contacts failed: a discovery backend threw an exception");
             runOnLoop(() -> search.onLookupDone(Map.of("discovery", String.valueOf(e.getMessage()))));
         } catch (LinkageError e) {
             // The future of this task would keep it.
@@ -152,7 +155,7 @@ public final class ContactFinder {
         try {
             loop.execute(event);
         } catch (RejectedExecutionException e) {
-            log.atDebug().addKeyValue("node", self.get().node()).log("Contacts are not needed: the node stops");
+            log.atDebug().addKeyValue("node", self.get().node()).log("Contacts are not needed: the node is stopping");
         }
     }
 

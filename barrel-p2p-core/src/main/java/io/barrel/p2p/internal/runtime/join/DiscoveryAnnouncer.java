@@ -144,7 +144,7 @@ public final class DiscoveryAnnouncer {
         try {
             worker.execute(() -> run(task));
         } catch (RejectedExecutionException e) {
-            log.atDebug().addKeyValue("node", self.get().node()).log("Discovery is not told: the node stops");
+            log.atDebug().addKeyValue("node", self.get().node()).log("Discovery is not updated: the node is stopping");
         }
     }
 
@@ -154,7 +154,7 @@ public final class DiscoveryAnnouncer {
         } catch (RejectedExecutionException e) {
             log.atDebug()
                     .addKeyValue("node", self.get().node())
-                    .log("What discovery says is not needed: the node stops");
+                    .log("The result of discovery is not needed: the node is stopping");
         }
     }
 }

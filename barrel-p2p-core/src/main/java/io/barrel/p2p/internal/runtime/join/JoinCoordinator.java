@@ -216,9 +216,7 @@ public final class JoinCoordinator {
 
             @Override
             public void onExhausted(ContactAttempts attempts) {
-                log.atDebug()
-                        .addKeyValue("node", self)
-                        .log("No contact that was not met before, of {} to try", attempts.known());
+                log.atDebug().addKeyValue("node", self).log("No new contact among the {} to try", attempts.known());
                 boolean outnumbered = isOutnumbered(attempts);
                 if (beforeSync) {
                     outnumbering = outnumbered ? attempts.snapshot() : ContactResults.NONE;

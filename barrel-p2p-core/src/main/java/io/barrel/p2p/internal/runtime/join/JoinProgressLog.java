@@ -63,13 +63,13 @@ final class JoinProgressLog {
             if (delay == FIRST_DELAY) {
                 log.atInfo()
                         .addKeyValue("node", self)
-                        .log("{} runs alone since its peers have left, and goes on looking for others", self);
+                        .log("{} runs alone since its peers have left, and keeps looking for others", self);
             }
         } else if (!tried.isEmpty()) {
             String time = DurationText.of(Duration.ofSeconds((loop.now() - since) / 1_000));
             log.atWarn()
                     .addKeyValue("node", self)
-                    .log("{} has found no node to join for {}, and goes on trying. {}", self, time, tried.summary());
+                    .log("{} has found no node to join for {}, and keeps trying. {}", self, time, tried.summary());
         } else if (delay == FIRST_DELAY) {
             log.atInfo()
                     .addKeyValue("node", self)

@@ -54,7 +54,7 @@ public final class LinkMigrations {
             if (link == null) {
                 request.fail(counted(failure(Reason.NOT_LINKED, "there is none")));
             } else if (link.route().isPresent()) {
-                request.fail(counted(failure(Reason.RELAYED, "other nodes pass its packets on")));
+                request.fail(counted(failure(Reason.RELAYED, "it is relayed through other nodes")));
             } else {
                 link.migrate(timeoutMillis, failure -> ended(request, link, failure));
             }

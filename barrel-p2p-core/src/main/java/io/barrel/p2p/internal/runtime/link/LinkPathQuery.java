@@ -31,7 +31,7 @@ public final class LinkPathQuery {
     private final LinkTable links;
     private final Loop loop;
     private final LoopCallQueue requests;
-    private final InFlightLimit limit = new InFlightLimit("looks at paths", MAX_PENDING);
+    private final InFlightLimit limit = new InFlightLimit("queries of paths", MAX_PENDING);
 
     /** For these links, which belong to that loop. */
     public LinkPathQuery(LinkTable links, Loop loop, LoopCallQueue requests) {
@@ -80,12 +80,12 @@ public final class LinkPathQuery {
 
         @Override
         public Exception rejectedException(String full) {
-            return new IllegalStateException("Cannot look at the paths to other nodes: " + full + ", try again later");
+            return new IllegalStateException("Cannot list the paths to other nodes: " + full + ", try again later");
         }
 
         @Override
         public Exception stoppedException() {
-            return new IllegalStateException("Cannot look at the paths to other nodes: this node has stopped");
+            return new IllegalStateException("Cannot list the paths to other nodes: this node has stopped");
         }
     }
 }

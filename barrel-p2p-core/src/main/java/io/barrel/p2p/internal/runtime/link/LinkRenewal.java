@@ -119,8 +119,9 @@ public final class LinkRenewal {
             log.atWarn()
                     .addKeyValue("links", remaining)
                     .log(
-                            "{} peers keep the previous certificate, address or incarnation of this node, because they"
-                                    + " could not be dialled in {} tries",
+                            "{} peers keep the previous certificate, address or incarnation of this node, because"
+                                    + " they could not be dialled in {} attempts. This is harmless for peers behind"
+                                    + " NAT",
                             remaining,
                             rounds);
         }

@@ -27,13 +27,13 @@ public final class InFlightLimit {
 
     /** A budget for the bytes of one kind alone. */
     public static MemoryBudget bytes(String description, long max) {
-        return new MemoryBudget(max, max + " bytes of " + description + " are under way already");
+        return new MemoryBudget(max, max + " bytes of " + description + " are already in flight");
     }
 
     /** Acquires a permit. Returns null on success, otherwise a text that names the exhausted limit. */
     public @Nullable String tryAcquire(int size) {
         if (!permits.tryAcquire()) {
-            return max + " " + description + " are under way already";
+            return max + " " + description + " are already in flight";
         }
         for (int i = 0; i < budgets.length; i++) {
             if (!budgets[i].tryReserve(size)) {

@@ -89,7 +89,7 @@ final class SharedStoreCalls {
             });
         } catch (RejectedExecutionException e) {
             timeout.cancel();
-            log.atDebug().log("The database is not called any more: the node stops");
+            log.atDebug().log("The database is not called any more: the node is stopping");
         }
     }
 
@@ -117,7 +117,7 @@ final class SharedStoreCalls {
                 throw e;
             }
             failed = true;
-            log.atDebug().setCause(e).log("A call of the database failed, and is repeated");
+            log.atDebug().setCause(e).log("A call of the database failed, and is retried");
             requests.post(reconnecting);
             return call.apply(store);
         }
@@ -128,7 +128,7 @@ final class SharedStoreCalls {
         return new StoreException(
                 reason,
                 "The database is not available: " + problem
-                        + ". Changes hold in the cluster, and are written when it is back.",
+                        + ". Changes take effect in the cluster, and are written when it is back.",
                 cause);
     }
 
@@ -147,7 +147,11 @@ final class SharedStoreCalls {
                 try {
                     last.accept(store);
                 } catch (RuntimeException e) {
-                    log.atWarn().log("The last changes before the stop are not in the database: {}", rootMessage(e));
+                    log.atWarn()
+                            .log(
+                                    "The last changes before the shutdown are not in the database: {}. Running nodes that"
+                                            + " have them write them later",
+                                    rootMessage(e));
                 } finally {
                     store.close();
                 }

@@ -123,8 +123,8 @@ public final class SharedStoreDriver {
         if (overflowed.put(stateName, reconcile(stateName)) == null) {
             log.atWarn()
                     .log(
-                            "Too many changes of {} wait for the database. Further ones hold in the cluster, and are"
-                                    + " written by the next reconciliation",
+                            "Too many changes of {} wait for the database. Further ones take effect in the cluster,"
+                                    + " and are written by the next reconciliation",
                             DurableStates.noun(stateName));
         }
     }
@@ -186,7 +186,7 @@ public final class SharedStoreDriver {
 
     private void await(String stateName, LoopCall<Void> caller) {
         if (overflowed.containsKey(stateName)) {
-            caller.fail(refused("the changes that wait have filled their memory"));
+            caller.fail(refused("the pending changes have reached their memory limit"));
         } else {
             writer.await(stateName, caller);
         }
@@ -196,7 +196,8 @@ public final class SharedStoreDriver {
         view.onFailure();
         return new StoreException(
                 Reason.BUSY,
-                "The database does not keep up: " + limit + ". Changes hold in the cluster, and are written later.",
+                "The database does not keep up: " + limit
+                        + ". Changes take effect in the cluster, and are written later.",
                 null);
     }
 

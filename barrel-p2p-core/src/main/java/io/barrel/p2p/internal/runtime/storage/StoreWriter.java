@@ -161,7 +161,7 @@ public final class StoreWriter {
                 String heap = maxPendingBytes < MAX_PENDING_BYTES
                         ? ", and a larger heap or memory.heap-percent allows more"
                         : "";
-                request.fail(refused((maxPendingBytes >> 20) + " MiB wait already" + heap));
+                request.fail(refused((maxPendingBytes >> 20) + " MiB are already queued" + heap));
             } else {
                 pending.add(request);
                 scheduleWrite();
@@ -209,7 +209,7 @@ public final class StoreWriter {
                 requests.post(() -> afterCommitWait(batch, result, loop.nowMicros() - begun));
             });
         } catch (RejectedExecutionException e) {
-            log.atDebug().log("Nothing more is written: the node stops");
+            log.atDebug().log("Nothing more is written: the node is stopping");
             return;
         }
         inFlight = batch;
@@ -307,7 +307,10 @@ public final class StoreWriter {
         try {
             disk.execute(() -> {
                 if (!last.isEmpty() && attempt(last).failure() != null) {
-                    log.atWarn().log("The last changes to jobs, reminders and maps before the stop are not on disk");
+                    log.atWarn()
+                            .log(
+                                    "The last changes to jobs, reminders and maps before the shutdown are not on disk; only"
+                                            + " other running nodes have them");
                 }
                 store.close();
             });

@@ -155,7 +155,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         }
         return after != null && after.compareTo(entry) >= 0
                 ? CommandResult.DONE
-                : CommandResult.refused("the entry was not taken");
+                : CommandResult.refused("the entry was not accepted");
     }
 
     private CommandResult importEntry(ReplicaEntry entry, boolean asNew, long now) {
@@ -218,7 +218,7 @@ public final class MapsReplica extends LwwState implements DurableState {
         if ((before == null || before.isTombstone())
                 && map().replica().countedEntries() >= ReplicatedMaps.MAX_ENTRIES) {
             return CommandResult.full(
-                    "all maps together have " + ReplicatedMaps.MAX_ENTRIES + " keys, and take no more");
+                    "all maps together have " + ReplicatedMaps.MAX_ENTRIES + " keys, which is the maximum");
         }
         ByteString bytes = MapEntryCodec.encode(
                 new MapValue(content, expiresAt, expiresAt == 0 ? 0 : forgottenFrom(before, expiresAt), incarnation));

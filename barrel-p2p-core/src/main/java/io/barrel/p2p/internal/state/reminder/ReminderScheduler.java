@@ -336,7 +336,7 @@ public final class ReminderScheduler {
     private static CommandResult change(ReminderTopic topic, String name, @Nullable JobState state) {
         ScheduleEntry held = topic.entries().entry(name);
         if (state == null || held == null || pendingCount(held.state()) == 0) {
-            return CommandResult.refused("there is no such reminder to come, or it runs at the moment");
+            return CommandResult.refused("no such reminder is scheduled, or its handler is running");
         }
         topic.entries().declare(name, state);
         return CommandResult.DONE;

@@ -281,7 +281,7 @@ public final class ScheduleReplica implements DurableState {
             replica.handle(new ReplicaInput.Delta(copy.from(), copy.entries()), now);
             return copy.entries().stream().allMatch(this::isKnown)
                     ? CommandResult.DONE
-                    : CommandResult.refused("an entry was not taken");
+                    : CommandResult.refused("an entry was not accepted");
         } else if (command instanceof ScheduleCommand.WallClockChanged) {
             changed.addAll(scheduler.heldJobs());
             reminders.onWallClockChanged();

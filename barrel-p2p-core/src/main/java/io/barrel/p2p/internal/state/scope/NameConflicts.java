@@ -40,9 +40,9 @@ public final class NameConflicts {
                     .addKeyValue("conflictingName", name)
                     .addKeyValue("otherApplication", application)
                     .log(
-                            "The applications {} and {} both use the {} name {}, so they share it, and the code of one may"
-                                    + " never run. Set barrel.p2p.scope=application in both to keep their names apart,"
-                                    + " or the same other word to share them on purpose",
+                            "The applications {} and {} both use the {} name {}, so they share it, and the code of"
+                                    + " one may never run. Set barrel.p2p.scope=application in both to keep their"
+                                    + " names apart, or give both the same custom scope to share them on purpose",
                             scope.application().orElse("of this node"),
                             application,
                             kind.word(),
@@ -59,7 +59,7 @@ public final class NameConflicts {
                     .addKeyValue("peer", node)
                     .log(
                             "{} uses the {} name {} without a scope, and its application is not known, so this node"
-                                    + " shares its names with it. That is right during a rolling update of this"
+                                    + " shares its names with it. That is expected during a rolling update of this"
                                     + " application. If it runs another one, upgrade it and set its"
                                     + " spring.application.name",
                             node,

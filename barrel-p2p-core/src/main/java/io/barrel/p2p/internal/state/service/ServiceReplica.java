@@ -78,7 +78,7 @@ public final class ServiceReplica extends OwnedState {
     protected CommandResult apply(StateCommand command) {
         if (command instanceof ServiceCommand.Offer offer) {
             if (!hasCapacityFor(offer.service())) {
-                return CommandResult.full("the cluster has as many services as it takes");
+                return CommandResult.full("the cluster has the maximum number of services");
             }
             offer(offer.service(), offer.metadata());
         } else if (command instanceof ServiceCommand.Withdraw withdraw) {

@@ -108,7 +108,7 @@ class HybridClockTests {
         assertThat(clock.isAcceptable(-1)).isFalse();
         assertThatExceptionOfType(ClockSkewException.class)
                 .isThrownBy(() -> clock.observe(Long.MIN_VALUE))
-                .withMessageContaining("not a stamp");
+                .withMessageContaining("not a timestamp");
         assertThatIllegalArgumentException().isThrownBy(() -> clock.advanceTo(-1));
     }
 

@@ -81,7 +81,7 @@ class MemoryBudgetTests {
     @Test
     void refusalNamesTheProperty() {
         assertThat(new NodeMemory(160 << 20).sent().exhaustedMessage())
-                .isEqualTo("the 80 MiB for messages and broadcasts that leave this node are taken already,"
-                        + " and a larger heap or memory.heap-percent allows more");
+                .isEqualTo("the 80 MiB for outgoing messages and broadcasts are in use; a larger heap or"
+                        + " memory.heap-percent allows more");
     }
 }

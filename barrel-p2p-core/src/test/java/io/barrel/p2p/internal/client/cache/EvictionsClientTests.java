@@ -31,7 +31,7 @@ class EvictionsClientTests {
 
     private CompletableFuture<CommandResult> submit(EvictionCommand.Evict command) {
         if (!command.isMandatory()) {
-            return CompletableFuture.failedFuture(new IllegalStateException("cannot take a change"));
+            return CompletableFuture.failedFuture(new IllegalStateException("cannot accept a change"));
         }
         taken.addAll(command.evictions());
         results.add(new CompletableFuture<>());

@@ -79,7 +79,7 @@ class SubscriberThreadsTests extends SubscribersFixture {
                     deliver(subscribers, "e", "f");
                     assertThat(log.warnings())
                             .containsExactly(
-                                    "A listener to t is slow: 3 broadcasts wait for it, the first for 1000 ms");
+                                    "A listener to t is slow: 3 broadcasts are queued for it, the oldest for 1000 ms");
                     now += Subscriber.WARN_INTERVAL_MILLIS;
                     deliver(subscribers, "g");
                 }

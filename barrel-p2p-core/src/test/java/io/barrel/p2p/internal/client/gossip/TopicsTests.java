@@ -36,7 +36,7 @@ class TopicsTests {
     void topicsOfTheClusterAreReserved(String topic) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Topics.requireUserTopic(topic))
-                .withMessageContaining("choose another than " + topic);
+                .withMessageContaining("choose a topic other than " + topic);
     }
 
     static Stream<String> reserved() {

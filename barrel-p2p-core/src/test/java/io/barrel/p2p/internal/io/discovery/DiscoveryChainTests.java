@@ -59,9 +59,9 @@ class DiscoveryChainTests {
         assertThat(new DiscoveryChain(List.of()).adviceWhenAlone(data))
                 .isEqualTo("barrel.p2p.contact-nodes would let it find others");
         assertThat(new DiscoveryChain(List.of(new FileDiscovery(shared))).adviceWhenAlone(data))
-                .isEqualTo("it goes on looking in the directory " + shared);
+                .isEqualTo("it keeps looking in the directory " + shared);
         assertThat(new DiscoveryChain(List.of(first, local)).adviceWhenAlone(data))
-                .isEqualTo("it goes on looking in the backend 'first'");
+                .isEqualTo("it keeps looking in the backend 'first'");
     }
 
     @Test
@@ -223,7 +223,7 @@ class DiscoveryChainTests {
 
         assertThat(alone.isConclusive()).isTrue();
         assertThat(alone.listsAllNodes(data)).isTrue();
-        assertThat(alone.adviceWhenAlone(data)).isEqualTo("it goes on looking in the registry");
+        assertThat(alone.adviceWhenAlone(data)).isEqualTo("it keeps looking in the registry");
         assertThat(new DiscoveryChain(List.of(list, registry)).listsAllNodes(data))
                 .isFalse();
         assertThat(new DiscoveryChain(List.of(first, registry)).isConclusive()).isFalse();

@@ -145,7 +145,7 @@ class ExchangeTests {
         assertThat(b.outputs(ExchangeOutput.CallFailed.class))
                 .extracting(ExchangeOutput.CallFailed::detail)
                 .satisfiesExactlyInAnyOrder(
-                        nested -> assertThat(nested).endsWith("each waits for the other"),
+                        nested -> assertThat(nested).endsWith("the two are deadlocked"),
                         plain -> assertThat(plain).isEqualTo("no answer within 1000 ms"));
     }
 

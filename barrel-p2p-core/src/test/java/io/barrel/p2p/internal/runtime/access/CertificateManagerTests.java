@@ -131,7 +131,7 @@ class CertificateManagerTests {
         assertThat(log.list).isEmpty();
         loop.advance(CertificateManager.CHECK_PERIOD);
         assertThat(logged(Level.WARN))
-                .containsExactly("The TLS certificate ends at 2026-04-03T12:00:00Z: renew it in the test's drawer");
+                .containsExactly("The TLS certificate expires at 2026-04-03T12:00:00Z: renew it in the test's drawer");
         loop.advance(Duration.ofHours(23).toMillis());
         assertThat(logged(Level.WARN)).hasSize(1);
         loop.advance(Duration.ofHours(2).toMillis());
@@ -141,7 +141,7 @@ class CertificateManagerTests {
         loop.advance(Duration.ofDays(30).toMillis());
         assertThat(logged(Level.ERROR))
                 .first()
-                .isEqualTo("The TLS certificate ended at 2026-04-03T12:00:00Z: renew it in the test's drawer");
+                .isEqualTo("The TLS certificate expired at 2026-04-03T12:00:00Z: renew it in the test's drawer");
         assertThat(log.list).hasSizeBetween(30, 31);
     }
 
@@ -183,7 +183,7 @@ class CertificateManagerTests {
         assertThat(rotations).isEqualTo(2);
         assertThat(logged(Level.ERROR))
                 .hasSize(2)
-                .allMatch(line -> line.contains("could not be rotated; that is tried again in 10 min"));
+                .allMatch(line -> line.contains("could not be rotated; retrying in 10 min"));
         failure = null;
         loop.advance(2 * CertificateManager.CHECK_PERIOD);
 

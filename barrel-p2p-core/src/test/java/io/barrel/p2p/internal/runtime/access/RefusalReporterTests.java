@@ -60,9 +60,9 @@ class RefusalReporterTests {
 
         assertThat(log.warnings())
                 .containsExactly(
-                        "a@h refuses an entry of the roster that this node sent: its time stamp is further ahead of the"
-                                + " clock there than barrel.p2p.replica.max-clock-skew; check the clocks of both hosts"
-                                + " (clock_skew)");
+                        "a@h refuses an entry of the roster that this node sent: its timestamp is further ahead of"
+                                + " the clock there than barrel.p2p.replica.max-clock-skew; check the clocks of both"
+                                + " hosts (clock_skew)");
     }
 
     @Test

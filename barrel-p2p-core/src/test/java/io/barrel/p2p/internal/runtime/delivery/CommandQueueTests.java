@@ -140,7 +140,7 @@ class CommandQueueTests {
                 .allSatisfy(answer -> assertThat(answer)
                         .failsWithin(Duration.ZERO)
                         .withThrowableThat()
-                        .withMessageContaining("the 4 MiB for changes of maps and reminders are taken already")
+                        .withMessageContaining("the 4 MiB for changes of maps and reminders are in use")
                         .withMessageContaining("memory.heap-percent"));
         assertThat(commands.submit(new ServiceCommand.Withdraw("prices")))
                 .as("brings nothing")

@@ -127,7 +127,7 @@ class LinkPathQueryTests {
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
                 .withCauseInstanceOf(IllegalStateException.class)
-                .withMessageContaining("64 looks at paths are under way already");
+                .withMessageContaining("64 queries of paths are already in flight");
     }
 
     @Test

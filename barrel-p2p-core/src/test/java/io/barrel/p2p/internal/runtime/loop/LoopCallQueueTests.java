@@ -74,9 +74,9 @@ class LoopCallQueueTests {
     @Test
     void whatIsInFlightIsBoundedByNumberAndByBytesUntilItIsComplete() {
         CompletableFuture<String> large = submit(100);
-        failsWith(submit(1), "100 bytes of questions are under way already");
+        failsWith(submit(1), "100 bytes of questions are already in flight");
         CompletableFuture<String> empty = submit(0);
-        failsWith(submit(0), "2 questions are under way already");
+        failsWith(submit(0), "2 questions are already in flight");
 
         loop.advance(0);
         begun.forEach(request -> request.complete("yes"));

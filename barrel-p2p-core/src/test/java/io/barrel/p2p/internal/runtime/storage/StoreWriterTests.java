@@ -369,7 +369,8 @@ class StoreWriterTests {
                 .havingCause()
                 .isInstanceOfSatisfying(
                         StoreException.class, e -> assertThat(e.reason()).isEqualTo(Reason.BUSY))
-                .withMessageContaining("8 MiB wait already, and a larger heap or memory.heap-percent allows more");
+                .withMessageContaining(
+                        "8 MiB are already queued, and a larger heap or memory.heap-percent allows more");
     }
 
     @Test

@@ -25,7 +25,7 @@ final class BodyLimit implements Filter {
     static final int MAX_BYTES = 1 << 20;
 
     private static final String REFUSAL =
-            "{\"error\":\"too_large\",\"reason\":\"The body has more than 1 MiB. Only an import takes more, with"
+            "{\"error\":\"too_large\",\"reason\":\"The body has more than 1 MiB. Only an import accepts more, with"
                     + " Content-Type: application/x-ndjson.\"}";
 
     private final Supplier<@Nullable String> endpoint;

@@ -56,13 +56,13 @@ final class DatabaseContributor implements EndpointContributor {
     private static Stream<Problem> failing(String part, @Nullable String cause) {
         return cause == null
                 ? Stream.empty()
-                : Stream.of(
-                        Problem.error(
-                                "database_failing",
-                                "database",
-                                part,
-                                cause,
-                                "Read the log of this node, and check the database and the connection pool. The node retries by itself."));
+                : Stream.of(Problem.error(
+                        "database_failing",
+                        "database",
+                        part,
+                        cause,
+                        "Read the log of this node, and check the database and the connection pool. The node"
+                                + " retries automatically."));
     }
 
     private DatabaseDescriptor describe() {

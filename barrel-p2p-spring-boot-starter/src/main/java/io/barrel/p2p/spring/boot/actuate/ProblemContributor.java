@@ -51,7 +51,7 @@ final class ProblemContributor implements EndpointContributor {
                         "views",
                         null,
                         "This node has lost all its peers, and keeps trying its contacts.",
-                        "Check that the other nodes run, and that UDP passes between them and this one."));
+                        "Check that the other nodes are running, and that UDP passes between them and this one."));
             case JOINING, ALONE, JOINED, LEFT -> Stream.empty();
         };
     }
@@ -63,6 +63,7 @@ final class ProblemContributor implements EndpointContributor {
                         "store",
                         null,
                         String.valueOf(failure.getMessage()),
-                        "Check the free space and the permissions of the data directory. The node retries by itself."));
+                        "Check the free space and the permissions of the data directory. The node retries"
+                                + " automatically."));
     }
 }

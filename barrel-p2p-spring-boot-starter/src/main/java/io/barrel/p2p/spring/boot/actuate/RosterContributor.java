@@ -38,6 +38,6 @@ final class RosterContributor implements EndpointContributor {
                         member.node().value(),
                         Objects.toString(member.accuser(), "Another node")
                                 + " cannot reach it. Unless it answers, it is marked dead.",
-                        "Check whether its process runs or pauses, and the network to it."));
+                        "Check whether its process is down or in a GC pause, and check the network to it."));
     }
 }

@@ -26,13 +26,13 @@ final class ScopeContributor implements EndpointContributor {
 
     private Stream<Problem> problems() {
         return node.nameConflicts().stream()
-                .map(
-                        conflict -> Problem.warning(
-                                "name_conflict",
-                                "scope",
-                                conflict.name(),
-                                "The application " + conflict.application() + " uses this name too ("
-                                        + conflict.kind().word() + "), so the code of one of the two may never run.",
-                                "Set barrel.p2p.scope=application in both, or the same other word if they are meant to share it."));
+                .map(conflict -> Problem.warning(
+                        "name_conflict",
+                        "scope",
+                        conflict.name(),
+                        "The application " + conflict.application() + " uses this name too ("
+                                + conflict.kind().word() + "), so the code of one of the two may never run.",
+                        "Set barrel.p2p.scope=application in both, or give both the same custom scope if"
+                                + " they are meant to share it."));
     }
 }

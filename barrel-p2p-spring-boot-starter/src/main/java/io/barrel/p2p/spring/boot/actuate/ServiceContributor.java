@@ -26,6 +26,6 @@ final class ServiceContributor implements EndpointContributor {
     private ServicesDescriptor.Service service(String name) {
         return ServicesDescriptor.find(node.services(), name)
                 .orElseThrow(() -> P2pOperationException.notFound(
-                        "unknown_service", "No living member offers '" + P2pOperationException.sanitize(name) + "'."));
+                        "unknown_service", "No live member offers '" + P2pOperationException.sanitize(name) + "'."));
     }
 }

@@ -64,7 +64,7 @@ final class SyncContributor implements EndpointContributor {
                 CODE,
                 "sync",
                 null,
-                "This node fires no reminders and begins no jobs until it is synchronized: " + why + ".",
+                "This node fires no reminders and starts no jobs until it is synchronized: " + why + ".",
                 action));
     }
 

@@ -157,7 +157,9 @@ final class TopologyCollector {
             if (cause instanceof MalformedInputException) {
                 return "malformed";
             }
-            logger.atError().setCause(cause).log("A member could not be asked for its neighbours");
+            logger.atError()
+                    .setCause(cause)
+                    .log("A member could not be asked for its neighbours, so the console draws it without edges");
             return "internal_error";
         }
     }

@@ -47,7 +47,7 @@ final class JdbcStoreConfiguration {
                 InvalidConfigurationException tooSmall = new InvalidConfigurationException(
                         "jdbc.store.enabled",
                         true,
-                        "keeps one connection of the pool, and the pool gives no second one: make it larger");
+                        "holds one connection of the pool, and the pool has no second one: increase the pool size");
                 tooSmall.initCause(e);
                 throw tooSmall;
             }

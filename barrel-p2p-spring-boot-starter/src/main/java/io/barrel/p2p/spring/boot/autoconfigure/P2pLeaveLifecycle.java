@@ -133,7 +133,9 @@ final class P2pLeaveLifecycle implements SmartLifecycle, DisposableBean {
             logger.atWarn()
                     .addKeyValue("reason", failure)
                     .log(
-                            "Leaving while work is under way here, which another node may begin meanwhile: {}",
+                            "Leaving while work is still running on this node; another node may start it"
+                                    + " concurrently: {}. Make it stop faster, or raise"
+                                    + " barrel.p2p.claim.stop-timeout",
                             failure.toString());
         }
         return null;

@@ -47,7 +47,8 @@ final class CacheContributor implements EndpointContributor {
                                 "evictions_local",
                                 "caches",
                                 manager.cacheManager(),
-                                "Evictions from this cache manager stay on this node, so other nodes keep outdated values.",
+                                "Evictions from this cache manager stay on this node, so other nodes keep stale"
+                                        + " values.",
                                 manager.reason()
                                         + ". If its caches are shared, or meant to be local, set barrel.p2p.cache.enabled=false."));
     }

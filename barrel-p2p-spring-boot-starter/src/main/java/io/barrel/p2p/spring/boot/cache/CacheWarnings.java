@@ -21,7 +21,9 @@ final class CacheWarnings {
             log.atWarn()
                     .addKeyValue("cache", cache)
                     .log(
-                            "The cache {} has keys of {}, whose equals other nodes cannot follow: to evict one, they evict all such keys. Use an id as the key, or declare a CacheKeyWriter bean for that type",
+                            "The cache {} has keys of {}, whose equals method other nodes cannot reproduce: to evict"
+                                    + " one, they evict all such keys. Use an id as the key, or declare a"
+                                    + " CacheKeyWriter bean for that type",
                             cache,
                             type);
         }

@@ -60,7 +60,9 @@ final class LocalCacheManagers implements ApplicationListener<ContextRefreshedEv
             unintended()
                     .forEach(local -> log.atWarn()
                             .log(
-                                    "Evictions from the cache manager {} ({}) stay on this node, so other nodes keep outdated values. {}. If its caches are shared, or meant to be local, set barrel.p2p.cache.enabled=false",
+                                    "Evictions from the cache manager {} ({}) stay on this node, so other nodes keep"
+                                            + " stale values. {}. If its caches are shared, or meant to be local,"
+                                            + " set barrel.p2p.cache.enabled=false",
                                     local.cacheManager(),
                                     local.type(),
                                     local.reason()));

@@ -52,7 +52,9 @@ final class TransactionStartListener implements BeanPostProcessor {
         } else if (warns && bean instanceof ReactiveTransactionManager) {
             log.atWarn()
                     .log(
-                            "Caches do not see the reactive transactions of {}: a node may load an old value between an eviction and its commit. Evict after the transaction has completed",
+                            "Caches do not see the reactive transactions of {}: a node may load a stale value"
+                                    + " between an eviction and its commit. Evict after the transaction has"
+                                    + " completed",
                             name);
         }
         return bean;

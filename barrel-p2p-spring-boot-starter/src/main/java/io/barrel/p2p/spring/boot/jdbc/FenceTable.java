@@ -54,7 +54,7 @@ final class FenceTable {
 
         ConflictException(String name, SQLException cause) {
             super(
-                    "Another transaction wrote the fence of " + name
+                    "Another transaction wrote the fencing token of " + name
                             + " at the same time. Try again in a new transaction",
                     cause);
         }
@@ -124,7 +124,7 @@ final class FenceTable {
     /** Locks and reads the row of a name, in standard SQL. If there is none, inserts it with this fence. */
     private Row lock(String name, Fence fence) {
         if (!lockExisting(name) && !tryInsert(name, fence) && !lockExisting(name)) {
-            throw new ConcurrencyFailureException("Other transactions write the fence of " + name
+            throw new ConcurrencyFailureException("Other transactions write the fencing token of " + name
                     + " at the same time, and this one does not see their changes. Try again in a new transaction");
         }
         return read(name, "");
@@ -187,10 +187,10 @@ final class FenceTable {
     private StaleFenceException stale(String name, Fence fence, Row row) {
         Fence recorded = row.fence();
         String advice = row.name().equals(name)
-                ? "If a wrong clock caused that fence, delete its row"
-                : "The table takes '%s' for '%s': use another name, or a binary collation".formatted(name, row.name());
+                ? "If a wrong clock caused that token, delete its row"
+                : "The table treats '%s' as '%s': use another name, or a binary collation".formatted(name, row.name());
         return new StaleFenceException(
-                "%s (term %d) may not write to %s: %s has a later fence, of %s (term %d). %s"
+                "%s (term %d) may not write to %s: %s has a newer fencing token, of %s (term %d). %s"
                         .formatted(
                                 fence.holder(), fence.term(), name, table, recorded.holder(), recorded.term(), advice),
                 recorded);

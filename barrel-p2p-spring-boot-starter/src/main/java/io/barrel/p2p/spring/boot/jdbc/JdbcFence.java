@@ -143,7 +143,8 @@ public final class JdbcFence {
                     "The name of a fence must have 1 to " + MAX_NAME + " characters, found '" + name + "'");
         }
         if (TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-            throw new IllegalTransactionStateException("A read-only transaction cannot write the fence of " + name);
+            throw new IllegalTransactionStateException(
+                    "A read-only transaction cannot write the fencing token of " + name);
         }
         suspended.require(name);
         table.raise(name, fence);

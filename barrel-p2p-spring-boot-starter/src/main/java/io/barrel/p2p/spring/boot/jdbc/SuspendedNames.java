@@ -22,7 +22,8 @@ final class SuspendedNames {
     void require(String name) {
         if (names.get().contains(name)) {
             throw new IllegalTransactionStateException(
-                    "This transaction would wait forever: a suspended transaction of the same thread has locked the fence of "
+                    "This transaction would deadlock: a suspended transaction of the same thread has locked the"
+                            + " fence of "
                             + name + ". Use another name, or the same transaction");
         }
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

@@ -106,7 +106,7 @@ final class ElectionWait {
         warn(
                 method,
                 Cause.NOT_STARTED,
-                "the node does not run. It starts after all beans are created, so call the method from an"
+                "the node is not running. It starts after all beans are created, so call the method from an"
                         + " ApplicationRunner or on ApplicationReadyEvent, not from a constructor or @PostConstruct");
     }
 
@@ -114,7 +114,7 @@ final class ElectionWait {
         warn(
                 method,
                 Cause.NO_LEADER,
-                "nobody has led for " + bound.toMillis() + " ms or more. " + why
+                "there has been no leader for " + bound.toMillis() + " ms or more. " + why
                         + ". @LeaderOnly(maxWait = ...) lets a call wait longer");
     }
 

@@ -52,10 +52,10 @@ final class LeaderContributor implements EndpointContributor {
                         "election_without_leader",
                         "leaders",
                         election.name(),
-                        "Nobody leads this election, which has "
+                        "This election has no leader. It has "
                                 + Problem.count(election.candidates().size(), "candidate") + ".",
-                        "Check whether there are fewer candidates than its minimumCandidates, whether they are unfit or have resigned,"
-                                + " and whether an exclusive election gets its lease."));
+                        "Check whether there are fewer candidates than its minimumCandidates, whether they are unfit"
+                                + " or have resigned, and whether an exclusive election can acquire its lease."));
     }
 
     private LeadersDescriptor.Led leader(String name) {
@@ -63,7 +63,7 @@ final class LeaderContributor implements EndpointContributor {
                 .map(LeadersDescriptor.Led::of)
                 .orElseThrow(() -> P2pOperationException.notFound(
                         "unknown_election",
-                        "No present member takes part in the election '" + P2pOperationException.sanitize(name)
+                        "No current member takes part in the election '" + P2pOperationException.sanitize(name)
                                 + "'."));
     }
 

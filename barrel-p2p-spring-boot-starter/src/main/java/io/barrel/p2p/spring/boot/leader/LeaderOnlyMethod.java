@@ -109,7 +109,7 @@ record LeaderOnlyMethod(
         Class<?> returned = method.getReturnType();
         if (returned != void.class && returned != Optional.class && !isFuture(returned)) {
             throw annotated.invalid(
-                    "returns a " + returned.getTypeName() + ", which a node that does not lead cannot provide",
+                    "returns a " + returned.getTypeName() + ", which a node that is not the leader cannot provide",
                     "Return void, or an Optional or CompletableFuture, which is empty on such nodes.",
                     null);
         }

@@ -40,7 +40,7 @@ final class ShardContributor implements EndpointContributor {
                 .findFirst()
                 .orElseThrow(() -> P2pOperationException.notFound(
                         "unknown_group",
-                        "No present member takes part in the group '" + P2pOperationException.sanitize(call.entry())
+                        "No current member takes part in the group '" + P2pOperationException.sanitize(call.entry())
                                 + "'."));
         int only = call.number("partition", Integer.MAX_VALUE, ALL);
         IntPredicate filter = inState(group, call.optional("state")).and(partition -> only == ALL || partition == only);
@@ -62,14 +62,14 @@ final class ShardContributor implements EndpointContributor {
             return withoutOwner(
                     group,
                     "Nobody serves " + Problem.count(group.failed().size(), "partition")
-                            + ": acquired threw on this node.",
+                            + ": ShardListener.acquired threw on this node.",
                     "Read the log of this node and fix the cause, or stop the node so that others take over.");
         }
         if (group.vacancy().compareTo(Problem.GRACE_PERIOD) >= 0) {
             return withoutOwner(
                     group,
                     "Nobody owns " + group.unowned() + " of " + Problem.count(group.partitions(), "partition") + ".",
-                    "Read the logs of the group's nodes: acquired may throw on one of them.");
+                    "Read the logs of the group's nodes: ShardListener.acquired may throw on one of them.");
         }
         return Stream.empty();
     }

@@ -117,6 +117,6 @@ final class ScatterGather<T> {
                 node,
                 address,
                 "The request to " + address + " of " + node + " was not sent: the " + timeout.toMillis()
-                        + " ms for all members were over before its turn; use a longer timeout"));
+                        + " ms for all members had elapsed while it was queued; use a longer timeout"));
     }
 }

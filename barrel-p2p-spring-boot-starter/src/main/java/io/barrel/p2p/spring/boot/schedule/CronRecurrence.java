@@ -62,7 +62,7 @@ final class CronRecurrence implements Recurrence {
         try {
             return new CronRecurrence(text.substring(KIND.length() + 1, zone), ZoneId.of(text.substring(zone + 1)));
         } catch (DateTimeException e) {
-            throw new IllegalArgumentException("Not a time zone of this Java: " + text, e);
+            throw new IllegalArgumentException("Unknown time zone: " + text, e);
         }
     }
 

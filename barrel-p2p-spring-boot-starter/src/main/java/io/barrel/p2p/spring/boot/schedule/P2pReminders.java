@@ -162,6 +162,6 @@ public final class P2pReminders {
         } catch (PayloadException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        throw new IllegalArgumentException("the reminder is about nothing");
+        throw new IllegalArgumentException("the payload of the reminder is null");
     }
 }

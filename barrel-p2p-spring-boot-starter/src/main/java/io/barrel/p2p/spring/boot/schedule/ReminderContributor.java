@@ -84,7 +84,7 @@ final class ReminderContributor implements EndpointContributor {
                         node,
                         "unknown_reminder",
                         "The topic has no reminder '" + P2pOperationException.sanitize(name)
-                                + "' to come, or its handler is at work.");
+                                + "' scheduled, or its handler is running.");
             }
             audit.record("P2P_REMINDER_CHANGED", Map.of("topic", topic, "reminder", name, "change", change));
             return new RemindersDescriptor.Change(

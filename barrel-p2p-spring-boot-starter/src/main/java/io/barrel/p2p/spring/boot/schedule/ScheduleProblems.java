@@ -88,7 +88,7 @@ final class ScheduleProblems {
                     "reminders_overdue",
                     "reminders",
                     topic.topic(),
-                    Problem.count(topic.overdue(), "reminder") + " should have come more than a minute ago.",
+                    Problem.count(topic.overdue(), "reminder") + " should have fired more than a minute ago.",
                     topic.nodes().isEmpty()
                             ? "Start a node that handles this topic, or cancel its reminders."
                             : "Make the handlers faster, or raise barrel.p2p.schedule.threads."));

@@ -147,7 +147,7 @@ record ScheduledMethod(String name, Recurrence recurrence, JobOptions options, B
         }
         if (given.size() != 1) {
             throw method.invalid(
-                    given.isEmpty() ? "does not say when to run" : "has " + String.join(" and ", given), WHEN, null);
+                    given.isEmpty() ? "has no schedule" : "has " + String.join(" and ", given), WHEN, null);
         }
     }
 

@@ -96,15 +96,17 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
             return;
         }
         if (caller.isStarting()) {
-            throw new LockException("Cannot lock " + name + " while beans are created: the node starts after that. Take"
-                    + " the lock in an ApplicationRunner or in a listener of ApplicationReadyEvent");
+            throw new LockException("Cannot lock " + name
+                    + " while beans are created: the node starts after that. Acquire the lock in an ApplicationRunner"
+                    + " or in a listener of ApplicationReadyEvent");
         }
         try {
             started.get(Locks.DECISION_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
             throw new LockException(
                     "Cannot lock " + name + ": the node has not started within " + Locks.DECISION_TIMEOUT.toSeconds()
-                            + " s. Take the lock in an ApplicationRunner, or without Spring after BarrelP2p.start()",
+                            + " s. Acquire the lock in an ApplicationRunner, or without Spring after"
+                            + " BarrelP2p.start()",
                     e);
         }
     }
@@ -140,7 +142,10 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
             String name = configuration.getName();
             logger.atWarn()
                     .addKeyValue("lockName", name)
-                    .log("No node has decided on lock {} in time, so it is not taken or extended", name);
+                    .log(
+                            "No node has decided on lock {} in time, so it is not acquired or extended. Its election"
+                                    + " may have no synchronized leader",
+                            name);
         }
         return result == Result.DONE ? Optional.of(new HeldLock(lease, configuration)) : Optional.empty();
     }
@@ -158,11 +163,17 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         if (result == Result.REFUSED) {
             logger.atWarn()
                     .addKeyValue("lockName", name)
-                    .log("Lock {} was lost while its task ran, and another node may have run it too", name);
+                    .log(
+                            "Lock {} was lost while its task ran, and another node may have run it too. Look for a"
+                                    + " network partition or a long GC pause",
+                            name);
         } else if (result == Result.UNDECIDED) {
             logger.atWarn()
                     .addKeyValue("lockName", name)
-                    .log("Lock {} could not be released, and is kept until lockAtMostFor is over", name);
+                    .log(
+                            "Lock {} could not be released, and is held until lockAtMostFor has elapsed. The task"
+                                    + " may have ended after its node had stopped",
+                            name);
         }
     }
 

@@ -87,7 +87,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         add(environment.getPropertySources(), new MapPropertySource(SOURCE, values));
         if (!unused.isEmpty()) {
             logger.atInfo().log(
-                    "In a test the node meets no others unless the test configures it: {} of the application's"
+                    "In a test the node joins no cluster unless the test configures it: {} of the application's"
                             + " configuration is ignored",
                     String.join(", ", unused));
         }

@@ -160,7 +160,7 @@ abstract class ConsoleContract {
         assertJson("""
                 {"total": 2, "events": [
                    {"sequence": 2, "type": "peer_down", "node": "orders@b", "reason": "nodedown",
-                    "text": "orders@b is no longer an active peer"},
+                    "text": "orders@b is no longer a neighbour"},
                    {"sequence": 1, "type": "service_registered", "node": "orders@b",
                     "text": "orders@b offers the service <b>prices</b>"}]}""", events.replaceAll("\"at\":\"[^\"]+\",", ""));
         assertThat(events).contains("\"at\":\"20");

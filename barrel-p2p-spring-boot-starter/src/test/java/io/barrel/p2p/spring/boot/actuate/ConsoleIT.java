@@ -232,7 +232,7 @@ class ConsoleIT extends InBrowserTest {
         assertThat(browser().strings("return [...document.querySelectorAll('.drawing .rtt')].map(t => t.textContent)"))
                 .hasSize(2)
                 .allMatch(text -> text.matches(TIME));
-        assertThat(page().panel("overlay")).contains("orders@one has 2 active peers of at most 5");
+        assertThat(page().panel("overlay")).contains("orders@one has 2 neighbours of at most 5");
         awaitPage(() -> {
             assertThat(page().fact("this-node", "State")).isEqualTo("joined");
             assertThat(page().fact("this-node", "Members")).startsWith("3 alive");
@@ -417,7 +417,7 @@ class ConsoleIT extends InBrowserTest {
     void backupIsWrittenAndListed() throws IOException {
         page().show("data");
 
-        page().operate("Make a backup");
+        page().operate("Create a backup");
 
         String files = "Files beside the store, newest first";
         awaitPage(() -> assertThat(page().rows("backups", files))

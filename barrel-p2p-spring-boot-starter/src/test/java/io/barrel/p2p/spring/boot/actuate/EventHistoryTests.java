@@ -72,6 +72,6 @@ class EventHistoryTests {
                                 "peer_down",
                                 "orders@b",
                                 "graceful",
-                                "orders@b is no longer an active peer"));
+                                "orders@b is no longer a neighbour"));
     }
 }

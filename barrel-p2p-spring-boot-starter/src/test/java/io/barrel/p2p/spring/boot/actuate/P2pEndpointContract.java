@@ -374,7 +374,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
 
     private void noneMoves(MigrationException.Reason reason) {
         given(mock.paths.migrate(any(), any()))
-                .willReturn(CompletableFuture.failedStage(new MigrationException(reason, "nothing came")));
+                .willReturn(CompletableFuture.failedStage(new MigrationException(reason, "nothing arrived")));
     }
 
     @Test
@@ -522,7 +522,7 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
         assertJson(get("/problems"), """
                 {"severity": "error", "errors": 1, "warnings": 0, "total": 1,
                  "problems": [{"code": "partitions_without_owner", "severity": "error", "section": "shards", "name": "orders",
-                               "cause": "Nobody serves 1 partition: acquired threw on this node.",
+                               "cause": "Nobody serves 1 partition: ShardListener.acquired threw on this node.",
                                "action": "Read the log of this node and fix the cause, or stop the node so that others take over."}]}""");
     }
 

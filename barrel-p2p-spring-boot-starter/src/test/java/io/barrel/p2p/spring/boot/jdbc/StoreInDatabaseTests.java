@@ -192,6 +192,6 @@ class StoreInDatabaseTests {
     @Test
     void poolOfOneStopsTheStart() {
         assertThatThrownBy(() -> start(WebApplicationType.NONE, "node", "shop.pool=1"))
-                .hasMessageContaining("keeps one connection of the pool");
+                .hasMessageContaining("holds one connection of the pool");
     }
 }

@@ -52,7 +52,7 @@ class InvalidLeaderOnlyTests {
                 Arguments.of(OfFinalClass.class, "is in a final class", "kotlin-spring"),
                 Arguments.of(
                         OfValue.class,
-                        "returns a int, which a node that does not lead cannot",
+                        "returns a int, which a node that is not the leader cannot",
                         "Return void, or an Optional"),
                 Arguments.of(NoName.class, "has the election ''", "Name an election"),
                 Arguments.of(OnCron.class, "a crashed leader is replaced would be lost", "Use @P2pScheduled"),

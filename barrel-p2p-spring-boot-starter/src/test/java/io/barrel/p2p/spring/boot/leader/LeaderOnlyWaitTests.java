@@ -256,7 +256,7 @@ class LeaderOnlyWaitTests {
         cluster.stop(cluster.node(0));
         application(0).run(context -> context.getBean(Chores.class).once());
 
-        assertThat(warnings(output)).singleElement().asString().contains("the node does not run");
+        assertThat(warnings(output)).singleElement().asString().contains("the node is not running");
     }
 
     @Test

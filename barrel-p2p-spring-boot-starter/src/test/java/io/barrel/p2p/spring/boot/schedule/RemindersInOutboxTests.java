@@ -457,7 +457,7 @@ class RemindersInOutboxTests {
         database.autoCommit(jdbc -> jdbc.update("alter table away rename to p2p_outbox"));
         until(() -> a.relay.status().pending() == 0 && table.read(null).isEmpty());
         until(() -> a.relay.problem() == null);
-        assertThat(output).containsOnlyOnce("Cannot empty p2p_outbox");
+        assertThat(output).containsOnlyOnce("Cannot drain p2p_outbox");
     }
 
     @Test

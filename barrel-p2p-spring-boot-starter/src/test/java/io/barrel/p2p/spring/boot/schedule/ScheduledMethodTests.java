@@ -115,10 +115,7 @@ class ScheduledMethodTests {
 
     static Stream<Arguments> invalid() {
         return Stream.of(
-                Arguments.of(
-                        Never.class,
-                        "does not say when to run",
-                        "Set either cron and zone, or fixedRate, or fixedDelay."),
+                Arguments.of(Never.class, "has no schedule", "Set either cron and zone, or fixedRate, or fixedDelay."),
                 Arguments.of(RateAndDelay.class, "has a fixedRate and a fixedDelay", "Set either"),
                 Arguments.of(ShortDelay.class, "has the fixedDelay '500'", "of at least a second"),
                 Arguments.of(DelayThatMisses.class, "has a fixedDelay, which misses no runs", "Remove missed"),

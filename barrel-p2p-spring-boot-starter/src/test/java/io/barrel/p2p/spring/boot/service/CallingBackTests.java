@@ -113,7 +113,7 @@ class CallingBackTests {
     void callsWithoutEndFailWithASentence() {
         assertThatExceptionOfType(RemoteErrorException.class)
                 .isThrownBy(() -> rally(ping, "pong").play(Way.WAITING, Integer.MAX_VALUE))
-                .withMessageContaining("handlers ask each other in a circle")
+                .withMessageContaining("their requests form a cycle")
                 .satisfies(failure -> assertThat(failure.error()).isEqualTo(RemoteErrorException.ENDLESS));
     }
 

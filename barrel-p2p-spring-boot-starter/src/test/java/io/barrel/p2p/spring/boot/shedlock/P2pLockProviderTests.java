@@ -208,7 +208,7 @@ class P2pLockProviderTests {
 
         assertThatThrownBy(() -> cluster.lock(a))
                 .isInstanceOf(LockException.class)
-                .hasMessage("Cannot lock job: 1000 other locks are taken on this node");
+                .hasMessage("Cannot lock job: 1000 other locks are held on this node");
         assertThat(taken.get(7).release().join()).isEqualTo(Lease.Result.DONE);
         cluster.assertFree(a);
     }

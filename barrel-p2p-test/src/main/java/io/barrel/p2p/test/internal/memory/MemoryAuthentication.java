@@ -40,7 +40,7 @@ final class MemoryAuthentication extends HandshakeDriver {
         if (opensLink) {
             feed(new HandshakeInput.ControlStreamOpened());
         } else {
-            fail(AuthFailure.MALFORMED_MESSAGE, "the peer spoke before it was authenticated");
+            fail(AuthFailure.MALFORMED_MESSAGE, "the peer sent data before it was authenticated");
         }
     }
 

@@ -145,7 +145,7 @@ final class MemoryConnection {
         if (authentication != null) {
             authentication.onTimeout();
         } else {
-            close(CloseReason.AUTHENTICATION, "the connection was not up within the handshake budget");
+            close(CloseReason.AUTHENTICATION, "the connection was not established within the handshake timeout");
         }
     }
 
@@ -322,7 +322,10 @@ final class MemoryConnection {
         long timeout = transport.config().link().channelIdleTimeout().toMillis();
         long silent = loop().now() - traffic.lastReceivedAt();
         if (silent >= timeout) {
-            end(new LinkEnd(LinkEnd.By.LOST, CloseReason.NONE), null, "nothing was heard for the QUIC idle timeout");
+            end(
+                    new LinkEnd(LinkEnd.By.LOST, CloseReason.NONE),
+                    null,
+                    "nothing was received within the QUIC idle timeout");
         } else {
             idleCheck = loop().schedule(this::checkIdle, timeout - silent);
         }

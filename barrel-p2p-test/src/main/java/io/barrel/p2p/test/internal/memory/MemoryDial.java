@@ -85,7 +85,7 @@ final class MemoryDial implements HandshakeDriver.DialHandle {
 
     void abandon(DialFailure failure) {
         failed(failure);
-        connection.close(CloseReason.NONE, "the dial was given up");
+        connection.close(CloseReason.NONE, "the dial was cancelled");
     }
 
     @Override

@@ -67,7 +67,7 @@ final class MemoryFuture<T> extends CompletableFuture<T> {
 
     private void advanceUntilDone() {
         if (!isDone() && time.isOwnerThread() && !time.advanceUntil(this::isDone, MAX_WAIT)) {
-            throw new IllegalStateException("A node in memory did not complete a future within " + MAX_WAIT.toHours()
+            throw new IllegalStateException("An in-memory node did not complete a future within " + MAX_WAIT.toHours()
                     + " hour of virtual time. It may depend on another thread, or on the"
                     + " listener or handler that waits for it");
         }

@@ -79,7 +79,7 @@ public final class MemoryStore implements EntryStore {
 
     private void throwIfFaulty() {
         if (fault != null) {
-            throw new StoreException(fault, "The disk in memory was told to fail.", null);
+            throw new StoreException(fault, "The in-memory disk was set to fail.", null);
         }
     }
 

@@ -146,7 +146,7 @@ final class MemoryTransport implements Transport {
             DialFailure failure = new DialFailure(
                     DialFailure.Kind.REFUSED,
                     null,
-                    closing ? "the transport is closing" : "nodes in memory cannot be linked over other nodes");
+                    closing ? "the transport is closing" : "in-memory nodes cannot be relayed through other nodes");
             loop.execute(() -> listener().dialFailed(request, failure));
             return;
         }
@@ -157,7 +157,7 @@ final class MemoryTransport implements Transport {
 
     @Override
     public void receive(Route route, ByteBuffer packet) {
-        throw new UnsupportedOperationException("nodes in memory cannot be linked over other nodes");
+        throw new UnsupportedOperationException("in-memory nodes cannot be relayed through other nodes");
     }
 
     /** Opens a probe of that port; null if the network carries no ICMP. */

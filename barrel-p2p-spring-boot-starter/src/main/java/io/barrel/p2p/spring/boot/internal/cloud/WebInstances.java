@@ -147,7 +147,7 @@ public final class WebInstances {
                         .addKeyValue("peer", instance.node())
                         .addKeyValue("serviceName", application)
                         .log(
-                                "The web endpoint of {} cannot be called and is left out: {}",
+                                "The web endpoint of {} cannot be called and is ignored: {}",
                                 instance.node(),
                                 e.getMessage());
             }

@@ -39,7 +39,7 @@ public final class NodeCalls {
             throw P2pOperationException.of(e.getCause() == null ? e : e.getCause());
         } catch (TimeoutException e) {
             throw P2pOperationException.unavailable(
-                    "timeout", "The node did not finish within " + TIMEOUT.toSeconds() + " s; it goes on trying.");
+                    "timeout", "The node did not finish within " + TIMEOUT.toSeconds() + " s; it keeps trying.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw P2pOperationException.unavailable("interrupted", "The application is stopping.");
@@ -55,7 +55,7 @@ public final class NodeCalls {
         return P2pOperationException.unavailable(
                 "not_synchronized",
                 "This node is not synchronized (" + state.word()
-                        + "), so it cannot tell whether that exists. Ask another node, or again later.");
+                        + "), so it cannot tell whether that exists. Ask another node, or try again later.");
     }
 
     /** Reads the name of a node from a path. Text that cannot be a name is treated as an unknown node. */

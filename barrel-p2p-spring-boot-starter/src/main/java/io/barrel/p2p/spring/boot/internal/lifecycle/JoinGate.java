@@ -102,8 +102,8 @@ public final class JoinGate implements DisposableBean {
                 sinceError = Duration.ZERO;
                 log.atError()
                         .log(
-                                "The application does not become ready: its contacts refuse this node, and serving apart from"
-                                        + " them would split the cluster: {}",
+                                "The application does not become ready: its contacts refuse this node, and serving"
+                                        + " without them would cause a split-brain: {}",
                                 info.attempts().reasons());
             }
             sinceRefusal = outcome == JoinOutcome.REFUSED || info == null ? Duration.ZERO : sinceRefusal.plus(STEP);

@@ -93,9 +93,10 @@ public final class SyncGate {
             } else if (mayAbandon && waited.compareTo(SILENCE) >= 0 && !isCatchingUp()) {
                 log.atWarn()
                         .log(
-                                "No contact has answered for {} s: runners start without the cluster's maps, reminders and jobs."
-                                        + " The application is ready when a peer has sent them, or after"
-                                        + " barrel.p2p.claim.arrival-timeout without them",
+                                "No contact has answered for {} s: runners start without the cluster's maps,"
+                                        + " reminders and jobs. The application is ready when a peer has sent them,"
+                                        + " or after barrel.p2p.claim.arrival-timeout without them. This is normal"
+                                        + " for the first node of a cluster",
                                 SILENCE.toSeconds());
                 return;
             } else if (waited.toMillis() % PROGRESS_PERIOD.toMillis() == 0) {

@@ -224,7 +224,8 @@ public final class OutboxRelay implements SmartLifecycle {
         if (drain.skipped > 0 && drain.skipped != skipped) {
             log.atError()
                     .log(
-                            "{} rows of p2p_outbox cannot be applied, and stay there. One has the id {}",
+                            "{} rows of p2p_outbox cannot be applied, and stay there. One has the id {}. A row from"
+                                    + " a clock that was ahead is applied when it is due; delete a damaged row",
                             drain.skipped,
                             LogSafeText.of(drain.skippedExample));
         }
@@ -255,7 +256,7 @@ public final class OutboxRelay implements SmartLifecycle {
         failures.incrementAndGet();
         if (!failing) {
             failing = true;
-            log.atWarn().log("Cannot empty p2p_outbox; its rows stay, and are tried again: {}", message);
+            log.atWarn().log("Cannot drain p2p_outbox; its rows stay, and are retried: {}", message);
         }
     }
 

@@ -186,7 +186,7 @@ final class OutboxTransaction implements TransactionSynchronization {
         if (call.result.isCancelled()) {
             log.atWarn()
                     .log(
-                            "A future was cancelled after the commit had begun: this node will {} all the same",
+                            "A future was cancelled after the commit had begun: this node will {} anyway",
                             call.change.what());
         }
         CompletableFuture<Applied> applied = reminders.apply(call.change, call.prepared);

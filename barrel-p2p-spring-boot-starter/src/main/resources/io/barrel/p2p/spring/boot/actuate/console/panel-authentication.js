@@ -39,7 +39,7 @@ export const authentication = {
                 frame.count(all === 0 ? "no failures" : `${all} failed`);
                 const {p50, p95, max} = auth.handshakeMillis;
                 render(settings, facts([
-                    ["Peers prove", auth.enabled ? "an Ed25519 identity" : "the cookie only"],
+                    ["Peers authenticate with", auth.enabled ? "an Ed25519 identity" : "the cookie only"],
                     ["Without a pin", auth.trustMode === "strict" ? "refused (strict)" : "pinned on first use (tofu)"],
                     ["New keys signed by the old", auth.keySuccession === "accept" ? "accepted" : "rejected"],
                     ["Pinned keys", `${auth.trustedPeers}`],

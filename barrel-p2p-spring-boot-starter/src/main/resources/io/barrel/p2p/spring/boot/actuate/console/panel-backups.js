@@ -6,7 +6,7 @@ import {toolbar} from "./operation.js";
 import {Table} from "./table.js";
 
 const BACK_UP = {
-    title: "Make a backup",
+    title: "Create a backup",
     text: "This node copies its maps, reminders and jobs into a file beside its store. It keeps running meanwhile.",
     path: "store/backup",
     result: (backup) => `It has ${bytes(backup.bytes)} and is in ${backup.path}`,

@@ -58,11 +58,11 @@ function hitRatio({hits, misses}) {
 
 function empty({cache}) {
     return {
-        label: "Empty",
-        title: `Empty ${cache} on all nodes`,
+        label: "Clear",
+        title: `Clear ${cache} on all nodes`,
         text: "All values of this cache are removed on all nodes, and loaded again when they are needed.",
         path: pathOf("caches", {name: cache}),
         destructive: true,
-        result: () => "The eviction is on its way to the other nodes.",
+        result: () => "The eviction is being sent to the other nodes.",
     };
 }

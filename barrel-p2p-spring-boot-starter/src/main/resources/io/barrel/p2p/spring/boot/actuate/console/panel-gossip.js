@@ -32,7 +32,7 @@ export const gossip = {
                 ]);
                 render(numbers, facts([
                     ["Kept for repairs", `${cachedMessages} broadcasts, ${bytes(cachedBytes)}`],
-                    ["Announced, not arrived", `${missing}`],
+                    ["Announced, not received", `${missing}`],
                 ]));
             },
         };

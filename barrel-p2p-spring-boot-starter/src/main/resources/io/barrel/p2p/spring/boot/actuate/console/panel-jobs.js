@@ -17,7 +17,7 @@ export const jobs = {
     build(frame) {
         const table = new Table({
             caption: "Jobs by name",
-            empty: "No node has a job. A method with @P2pScheduled is one.",
+            empty: "No node has a job. Declare one with @P2pScheduled.",
             key: (job) => job.job,
             columns: [
                 {title: "Job", of: (job) => job.job},
@@ -114,12 +114,12 @@ function operations({job, nodes, runningAt, pausedSince}) {
             ? change("resume", "It runs at its next tick.", {
                 label: "Resume",
                 title: `Resume ${job}`,
-                text: "The job goes on with its next tick. The ticks during the pause do not run.",
+                text: "The job resumes at its next tick. The ticks during the pause do not run.",
             })
-            : change("pause", "No run begins.", {
+            : change("pause", "No new run starts.", {
                 label: "Pause",
                 title: `Pause ${job}`,
-                text: "No node begins a run until the job is resumed, not even after a restart. A run that is under way continues.",
+                text: "No node starts a run until the job is resumed, not even after a restart. A run in progress continues.",
             }),
     ];
 }

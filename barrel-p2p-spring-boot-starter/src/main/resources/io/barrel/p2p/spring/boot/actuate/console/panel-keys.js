@@ -9,8 +9,8 @@ const ROTATIONS = [
     {
         path: "rotate/identity",
         title: "Rotate identity",
-        text: "This node gets a new Ed25519 identity, signed by the present one, and uses it from the next handshake on. Peers that accept"
-            + " key succession pin it by themselves; others refuse this node until an operator pins the new key.",
+        text: "This node gets a new Ed25519 identity, signed by the current one, and uses it from the next handshake on. Peers that accept"
+            + " key succession pin it automatically; others refuse this node until an operator pins the new key.",
     },
     {
         path: "rotate/certificate",
@@ -21,13 +21,13 @@ const ROTATIONS = [
     {
         path: "rotate/rollback-identity",
         title: "Roll back identity",
-        text: "This node goes back to the identity that was replaced last. Peers that have pinned the present one may refuse it until an"
+        text: "This node reverts to the identity that was replaced last. Peers that have pinned the current one may refuse it until an"
             + " operator pins the old key again.",
     },
     {
         path: "rotate/rollback-certificate",
         title: "Roll back certificate",
-        text: "This node goes back to the TLS certificate that was replaced last.",
+        text: "This node reverts to the TLS certificate that was replaced last.",
     },
 ].map((rotation) => ({
     ...rotation,

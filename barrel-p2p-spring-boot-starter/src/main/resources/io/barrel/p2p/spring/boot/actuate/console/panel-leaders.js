@@ -45,9 +45,9 @@ function operations({election, leader}, self) {
     return !leader || leader !== self.id ? [] : [{
         label: "Resign",
         title: `Resign from ${election}`,
-        text: "This node stops leading and is no candidate for a minute. Another candidate takes over; if there is none, nobody leads until then.",
+        text: "This node resigns as leader and is not a candidate for a minute. Another candidate takes over; if there is none, there is no leader until then.",
         path: pathOf("leaders", {name: election}),
         destructive: true,
-        result: () => "This node does not lead any more.",
+        result: () => "This node is no longer the leader.",
     }];
 }

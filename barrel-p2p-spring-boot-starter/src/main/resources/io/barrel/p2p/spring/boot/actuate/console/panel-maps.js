@@ -23,7 +23,7 @@ export const maps = {
             columns: [
                 {title: "Map", of: (map) => map.map},
                 {title: "Entries", of: (map) => number(map.entries), kind: "number"},
-                {title: "Of a later version", of: (map) => (map.hidden ? number(map.hidden) : BLANK), kind: "number"},
+                {title: "From a newer version", of: (map) => (map.hidden ? number(map.hidden) : BLANK), kind: "number"},
             ],
             pager: {list: "maps", label: "Search maps"},
             opens: "map",
@@ -93,7 +93,7 @@ function operations(map, {key, value, shown}) {
         label: "Edit",
         confirm: "Save",
         title: `Edit ${key}`,
-        text: `The new value replaces the present one${editable ? "" : ", which is not shown,"} on all nodes. Write an object as JSON.`,
+        text: `The new value replaces the current one${editable ? "" : ", which is not shown,"} on all nodes. Write an object as JSON.`,
         path,
         body: {key},
         fields: [{name: "value", label: "Value", value: editable ? value : "", multiline: true}],

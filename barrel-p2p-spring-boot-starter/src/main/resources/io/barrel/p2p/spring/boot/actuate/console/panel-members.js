@@ -51,7 +51,7 @@ export const members = {
                 {title: "Outcome", of: (suspicion) => mark(suspicion.outcome, OUTCOME[suspicion.outcome] ?? "idle")},
                 {title: "Accuser", of: (suspicion) => suspicion.accuser},
                 {title: "Reason", of: (suspicion) => suspicion.reason},
-                {title: "Heard", of: (suspicion) => clock(suspicion.since)},
+                {title: "Received", of: (suspicion) => clock(suspicion.since)},
                 {title: "Ended", of: (suspicion) => (suspicion.ended ? clock(suspicion.ended) : BLANK)},
             ],
             pager: {list: "suspicions", label: "Search suspicions"},

@@ -105,8 +105,8 @@ function own(canvas, {summary, views, gossip, members}, tables) {
     drawNode(canvas, {self, active: views.active, passive: views.passive, kinds, statuses, links});
     tables.active.update(views.active.map((peer) => ({...peer, kind: kinds.get(peer.node) ?? BLANK})));
     tables.passive.update(views.passive);
-    return `${self} has ${plural(views.active.length, "active peer", "active peers")} of at most ${views.activeSize}`
-        + ` and ${plural(views.passive.length, "passive one", "passive ones")} of at most ${views.passiveSize}.`;
+    return `${self} has ${plural(views.active.length, "neighbour", "neighbours")} of at most ${views.activeSize}`
+        + ` and ${plural(views.passive.length, "passive peer", "passive peers")} of at most ${views.passiveSize}.`;
 }
 
 /** Draws the views of all members. Returns a sentence that describes them. */
@@ -125,7 +125,7 @@ function cluster(canvas, {summary, members, overlay: told}, tables) {
 function nodeTables() {
     const active = new Table({
         caption: "Active view, oldest first",
-        empty: "No active peers.",
+        empty: "No neighbours.",
         key: (peer) => peer.node,
         columns: [
             {title: "Node", of: (peer) => peer.node},

@@ -17,7 +17,7 @@ export const reminders = {
     build(frame) {
         const table = new Table({
             caption: "Topics by name",
-            empty: "None waits, and no node handles any. A method with @ReminderListener does.",
+            empty: "No reminder is scheduled, and no node handles a topic. Handle one with @ReminderListener.",
             key: (topic) => topic.topic,
             columns: [
                 {title: "Topic", of: (topic) => topic.topic},

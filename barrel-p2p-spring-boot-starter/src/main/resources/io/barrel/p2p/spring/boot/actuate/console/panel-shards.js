@@ -73,9 +73,9 @@ function details(name) {
                 ["Group", name],
                 ["On this node", `${number(held)} held, ${number(acquiring)} being acquired`],
                 ["Conflicting", conflicting.length > 0 && element("span", {}, names(conflicting),
-                    ". A conflicting node gets no partitions, because it says another number of them than the others.")],
+                    ". A conflicting node gets no partitions, because its partition count differs from that of the others.")],
                 ["Failed", failed.length > 0
-                    && "Nobody serves a failed partition: its listener threw in acquired on this node. The node tries again, and its log has the cause."],
+                    && "Nobody serves a failed partition: ShardListener.acquired threw on this node. The node retries, and its log has the cause."],
             ]));
             const page = answers[path()];
             if (page) {

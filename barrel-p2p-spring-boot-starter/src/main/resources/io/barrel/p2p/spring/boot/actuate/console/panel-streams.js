@@ -19,8 +19,8 @@ export const streams = {
                 {title: "Opened by", of: (stream) => (stream.openedHere ? "this node" : "peer")},
                 {title: "Age", of: (stream) => age(stream.since), kind: "number"},
                 {title: "Written", of: (stream) => bytes(stream.written), kind: "number"},
-                {title: "Read there", of: (stream) => bytes(stream.confirmed), kind: "number"},
-                {title: "Arrived", of: (stream) => bytes(stream.arrived), kind: "number"},
+                {title: "Read by peer", of: (stream) => bytes(stream.confirmed), kind: "number"},
+                {title: "Received", of: (stream) => bytes(stream.arrived), kind: "number"},
             ],
             pager: {list: "streams", label: "Search streams"},
         });

@@ -13,8 +13,8 @@ export function lastRuns(of) {
         columns: [
             ...(of === "topic" ? [{title: "Reminder", of: (run) => run.reminder}] : []),
             {title: "Scheduled for", of: (run) => moment(run.scheduledFor)},
-            {title: "Began", of: (run) => moment(run.startedAt)},
-            {title: "Took", of: (run) => duration(run.tookMillis), kind: "number"},
+            {title: "Started", of: (run) => moment(run.startedAt)},
+            {title: "Duration", of: (run) => duration(run.tookMillis), kind: "number"},
             {title: "Node", of: (run) => run.node},
             {title: "Attempt", of: (run) => `${run.attempt}`, kind: "number"},
             {title: "Result", of: ({error, givenUp}) => (error ? mark(givenUp ? "given up" : "failed", "bad") : mark("done", "good"))},
