@@ -50,8 +50,8 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of a peer-to-peer cluster. Safe for use by any thread. It may be started again after {@link #stop}; its
- * parts, subscriptions and counts stay.
+ * A member of a peer-to-peer cluster. Thread-safe. It may be started again after {@link #stop}; its components,
+ * subscriptions and counters are kept.
  */
 public final class BarrelP2p implements AutoCloseable {
 
@@ -102,7 +102,7 @@ public final class BarrelP2p implements AutoCloseable {
 
     /**
      * Starts the node: locks the data directory, loads or creates its keys, binds the port. It joins the cluster in the
-     * background. Returns at once if it runs already. Blocks for the time of some disk writes.
+     * background. Returns at once if it is already running. Blocks for the time of some disk writes.
      *
      * @throws NodeStartException if it cannot start; nothing stays open
      * @throws io.barrel.p2p.error.InvalidConfigurationException if a contact cannot be read
@@ -117,10 +117,11 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * Leaves the overlay if it has not left yet, and takes no more writes. Then it hands its maps, reminders and jobs over
-     * to a member that stays, and logs a warning if that fails. Then it closes every link and releases port and data
-     * directory. Blocks for the hand-over, which takes milliseconds if a neighbour has the same entries, and about two seconds
-     * at most. Partitions that it still has get {@link io.barrel.p2p.shard.ShardListener#lost} first. Does nothing if the node does not run.
+     * Shuts the node down gracefully. It leaves the cluster if it has not left yet, and accepts no more writes. Then it
+     * hands its maps, reminders and jobs over to a member that stays, and logs a warning if that fails. Then it closes
+     * every link and releases port and data directory. Blocks for the hand-over, which takes milliseconds if a
+     * neighbour has the same entries, and about two seconds at most. Partitions that it still owns get
+     * {@link io.barrel.p2p.shard.ShardListener#lost} first. Does nothing if the node is not running.
      *
      * @param handOverTimeout how long the hand-over may take, at most a day; zero for none
      * @throws IllegalArgumentException if the timeout is out of bounds
@@ -135,9 +136,10 @@ public final class BarrelP2p implements AutoCloseable {
     /**
      * The unexpected error that has stopped this node; empty if there was none since its latest start.
      *
-     * <p>After such an error in its own work, a node stops as by {@code stop(Duration.ZERO)}: pending futures fail, and other nodes take over its
-     * leaderships, jobs and shards. It restarts by itself unless the failure {@linkplain NodeFailure#isPermanent is permanent}. What the application's
-     * listeners and handlers throw is no such error, nor is what a peer's input causes, unless it is a {@link LinkageError} or a lack of memory.
+     * <p>After such an error in its own work, a node stops as by {@code stop(Duration.ZERO)}: pending futures fail, and
+     * other nodes take over its leaderships, jobs and shards. It restarts automatically unless the failure {@linkplain
+     * NodeFailure#isPermanent is permanent}. Exceptions from the application's listeners and handlers, or caused by a
+     * peer's input, do not count as such an error, unless they are a {@link LinkageError} or a lack of memory.
      */
     public Optional<NodeFailure> failure() {
         return lifecycle.failure();
@@ -154,42 +156,44 @@ public final class BarrelP2p implements AutoCloseable {
         return lifecycle.running().map(NodeEngine::info);
     }
 
-    /** The overlay. The same object over restarts. */
+    /** The overlay. The same instance across restarts. */
     public Membership membership() {
         return capabilities.membership;
     }
 
-    /** Broadcasts. The same object over restarts; subscriptions stay. */
+    /** Broadcasts. The same instance across restarts; subscriptions stay. */
     public Gossip gossip() {
         return capabilities.gossip;
     }
 
-    /** Messages to any member. The same object over restarts; handlers stay. */
+    /** Messages to any member. The same instance across restarts; handlers stay. */
     public Messaging messaging() {
         return capabilities.messaging;
     }
 
-    /** Services by name. The same object over restarts; registrations stay. */
+    /** Services by name. The same instance across restarts; registrations stay. */
     public ServiceRegistry services() {
         return capabilities.services;
     }
 
-    /** The members of the cluster, and which of them are alive. The same object over restarts; empty while stopped. */
+    /**
+     * The members of the cluster, and which of them are alive. The same instance across restarts; empty while stopped.
+     */
     public Roster roster() {
         return capabilities.roster;
     }
 
-    /** Whom the names of this node's jobs, elections, shards, locks and caches belong to. */
+    /** The namespace of this node's jobs, elections, shards, locks and caches. */
     public Scope scope() {
         return shared.options(Scope.class).orElse(Scope.NONE);
     }
 
-    /** The names that this node shares with another application for want of a {@link #scope}; at most 100. */
+    /** The names that this node shares with another application because neither has a {@link #scope}; at most 100. */
     public List<NameConflict> nameConflicts() {
         return capabilities.conflicts.list();
     }
 
-    /** Elections, for what only one node should do. The same object over restarts; candidacies stay. */
+    /** Leader elections. The same instance across restarts; candidacies stay. */
     public LeaderElection leaders() {
         return capabilities.leaders;
     }
@@ -204,60 +208,64 @@ public final class BarrelP2p implements AutoCloseable {
         return capabilities.locks;
     }
 
-    /** Work that is divided among nodes. The same object over restarts; groups stay. */
+    /** Shard groups, which divide work among nodes. The same instance across restarts; groups stay. */
     public Sharding shards() {
         return capabilities.shards;
     }
 
-    /** Jobs that run at their times, each on one node. The same object over restarts; jobs stay. */
+    /** Scheduled jobs, each run on one node. The same instance across restarts; jobs stay. */
     public Schedules schedules() {
         return capabilities.schedules;
     }
 
-    /** What is to happen later, on one node that can do it. The same object over restarts; handlers stay. */
+    /**
+     * Reminders: durable timers with a payload, each fired on one node. The same instance across restarts; handlers
+     * stay.
+     */
     public Reminders reminders() {
         return capabilities.reminders;
     }
 
-    /** Maps that every node has and may write. The same object over restarts; listeners stay. */
+    /** Replicated maps, which every node holds and may write. The same instance across restarts; listeners stay. */
     public ReplicatedMaps maps() {
         return capabilities.maps;
     }
 
-    /** Whether this node can write jobs, reminders and maps to its disk. The same object over restarts. */
+    /** Whether this node can write jobs, reminders and maps to its disk. The same instance across restarts. */
     public StoreStatus store() {
         return shared.storeStatus;
     }
 
-    /** Backups of the store, and export and import of maps and reminders. The same object over restarts. */
+    /** Backups of the store, and export and import of maps and reminders. The same instance across restarts. */
     public Backups backups() {
         return capabilities.backups;
     }
 
-    /** Whether this node has the maps, reminders and jobs of its cluster. The same object over restarts. */
+    /** Whether this node has the maps, reminders and jobs of its cluster. The same instance across restarts. */
     public Synchronization synchronization() {
         return capabilities.synchronization;
     }
 
-    /** Evictions from the caches of all nodes. The same object over restarts; caches stay. */
+    /** Evictions from the caches of all nodes. The same instance across restarts; caches stay. */
     public Evictions evictions() {
         return capabilities.evictions;
     }
 
     /**
-     * Hands over to other nodes what only one node does, because this node is about to stop. It begins no more jobs and
-     * waits for those that run. Then it gives up its shards and what it leads, when the application has finished its
-     * work there. {@link #stop} does not wait for any of it.
+     * Hands jobs, shards and leaderships over to other nodes before a graceful shutdown. The node starts no more jobs
+     * and waits for those that are running. Then it gives up its shards and leaderships, when the application has
+     * finished its work there. {@link #stop} does not wait for any of it.
      *
-     * @return completes when all is handed over; at once if the node does not run
+     * @return completes when all is handed over; at once if the node is not running
      */
     public CompletionStage<Void> retire() {
         return capabilities.retire();
     }
 
     /**
-     * As {@link #retire()}, within a bound. When it expires, partitions that were not released get {@link
-     * io.barrel.p2p.shard.ShardListener#lost}. They are handed over when those calls have returned, or after a second.
+     * As {@link #retire()}, with a timeout. When it expires, partitions that were not released get
+     * {@link io.barrel.p2p.shard.ShardListener#lost}. They are handed over when those calls have returned, or after a
+     * second.
      *
      * @param timeout 0 to a day
      * @return completes when all is handed over; fails with a {@link java.util.concurrent.TimeoutException} at most a
@@ -289,20 +297,21 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * The trust store: the pinned keys of peers. The same object over restarts; throws {@link IllegalStateException}
-     * while stopped.
+     * The trust store: the pinned keys of peers. The same instance across restarts; throws
+     * {@link IllegalStateException} while stopped.
      */
     public TrustStore trustStore() {
         return capabilities.trustStore;
     }
 
-    /** Bars nodes from the cluster. The same object over restarts. */
+    /** Revocations, which ban nodes from the cluster. The same instance across restarts. */
     public Revocations revocations() {
         return capabilities.revocations;
     }
 
     /**
-     * Rotation of this node's keys. The same object over restarts; throws {@link IllegalStateException} while stopped.
+     * Rotation of this node's keys. The same instance across restarts; throws {@link IllegalStateException} while
+     * stopped.
      */
     public KeyRotation keyRotation() {
         return capabilities.keyRotation;
@@ -318,12 +327,12 @@ public final class BarrelP2p implements AutoCloseable {
         return lifecycle.running().map(NodeEngine::connections).orElse(List.of());
     }
 
-    /** How far away the linked nodes are, and how much of what is sent gets through. The same object over restarts. */
+    /** Round-trip times and packet loss of the links to other nodes. The same instance across restarts. */
     public Paths paths() {
         return capabilities.paths;
     }
 
-    /** Streams of bytes to and from any member. The same object over restarts; handlers stay. */
+    /** Streams of bytes to and from any member. The same instance across restarts; handlers stay. */
     public Streams streams() {
         return capabilities.streams;
     }
@@ -339,8 +348,8 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * Calls a listener for every event of a type, in order, on the dispatcher's thread. A listener that throws is
-     * logged; one that is slow delays the others, and when more than 4,096 events wait the newest are dropped and
+     * Calls a listener for every event of a type, in order, on the dispatcher's thread. An exception from a listener is
+     * logged. A slow listener delays the others, and when more than 4,096 events are queued, the newest are dropped and
      * counted.
      *
      * @param type one type of event, {@link P2pEvent}, or {@link NodeEvent} for all events
@@ -358,7 +367,7 @@ public final class BarrelP2p implements AutoCloseable {
     /**
      * Calls a listener with the new address whenever the address that this node advertises changes while it runs: its
      * host got another one, or peers see the node at another one. A configured address does not change. The listener is
-     * called on the thread of events, in order with them.
+     * called on the event dispatcher's thread, in order with the events.
      */
     public Subscription onAddressChange(Consumer<? super PeerAddress> listener) {
         shared.addressListeners.add(listener);
@@ -366,7 +375,8 @@ public final class BarrelP2p implements AutoCloseable {
     }
 
     /**
-     * The meters of this node (docs/reference/metrics.md), to be bound to any registry. The same object over restarts.
+     * The meters of this node (docs/reference/metrics.md), to be bound to any registry. The same instance across
+     * restarts.
      */
     public MeterBinder metrics() {
         return metrics;

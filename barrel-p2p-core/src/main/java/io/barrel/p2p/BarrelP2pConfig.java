@@ -26,10 +26,10 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a node. Made by {@link #builder()}; immutable.
+ * The configuration of a node. Created by {@link #builder()}; immutable.
  *
  * @param nodeName its name; null to derive one at first start and keep it in {@code data-dir/node.name}
- * @param namePrefix beginning of a derived name, such as the name of the application
+ * @param namePrefix prefix of a derived name, such as the name of the application
  * @param clusterName nodes of other clusters are refused
  * @param bindAddress address the UDP socket is bound to
  * @param listenPort its port, 0 for any free one
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyDir where the identity is kept; null for {@code data-dir/keys}
  * @param certDir where the certificate is kept; null for {@code data-dir/quic}
  * @param tls where the certificate comes from and when it is renewed
- * @param contactNodes contacts in the forms of {@code contact-nodes}
+ * @param contactNodes seed nodes, in the forms of {@code contact-nodes}
  * @param discovery backends asked for contacts, in order, after {@code contactNodes}
  * @param membership parameters of HyParView
  * @param gossip parameters of Plumtree
@@ -48,9 +48,9 @@ import org.jspecify.annotations.Nullable;
  * @param roster parameters of the roster
  * @param messaging parameters of messages
  * @param channelGc when unused links are closed
- * @param relay bounds of links over other nodes
- * @param threads makes the threads on which listeners and handlers are called and replies arrive, such as virtual threads;
- *     the node names them and limits how many run at once; null for daemon threads
+ * @param relay limits of relayed links
+ * @param threads creates the threads on which listeners and handlers are called and replies arrive, such as virtual
+ *     threads; the node names them and limits how many run at once; null for daemon threads
  * @param auth how peers are authenticated
  * @param admission policies that decide whether to admit an authenticated peer; asked in order, and all must admit it
  * @param metadata pairs that are sent to peers and their admission policies, at most 4,096 bytes of keys and values

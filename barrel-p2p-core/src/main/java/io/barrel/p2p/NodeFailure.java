@@ -34,7 +34,7 @@ public final class NodeFailure {
         return time;
     }
 
-    /** Whether the node stays stopped. If not, it is restarting by itself. */
+    /** Whether the node stays stopped. If not, it is restarting automatically. */
     public boolean isPermanent() {
         return permanent;
     }

@@ -38,7 +38,7 @@ public final class BackupFile {
         return modified;
     }
 
-    /** Its name, by which {@link Backups} takes it. */
+    /** Its name, by which the methods of {@link Backups} identify it. */
     public String name() {
         return String.valueOf(path.getFileName());
     }

@@ -6,13 +6,13 @@ import java.io.OutputStream;
 import java.util.List;
 
 /**
- * Backups of the store of a node, and export and import of maps and reminders as JSON Lines. The same object over
+ * Backups of the store of a node, and export and import of maps and reminders as JSON Lines. The same instance across
  * restarts. Any thread may call it; methods block until they are done, and use little heap whatever the size of the
  * data. One backup, one export and one import can run at a time.
  *
  * <p>Files are in the directory {@code store} of the data directory, and are given by name, never by path. Methods
  * throw {@link BackupException} if they refuse, {@link io.barrel.p2p.store.StoreException} if the disk cannot be
- * written, and {@link IllegalStateException} if they need the node and it does not run or stops meanwhile.
+ * written, and {@link IllegalStateException} if they need the node and it is not running or stops meanwhile.
  */
 public interface Backups {
 
@@ -27,7 +27,7 @@ public interface Backups {
 
     /**
      * The files that can be exported, imported and deleted, sorted by name: those whose names end in {@code .db} or
-     * {@code .jsonl}, but for the store itself. The node need not run.
+     * {@code .jsonl}, except the store itself. The node need not run.
      *
      * @throws java.io.UncheckedIOException if the directory cannot be read
      */

@@ -3,7 +3,7 @@ package io.barrel.p2p.backup;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What is exported. Immutable; made by {@link #builder()}. */
+/** What is exported. Immutable; created by {@link #builder()}. */
 public final class ExportOptions {
 
     /** The values and reminders of the running node, without removals. */
@@ -32,7 +32,7 @@ public final class ExportOptions {
         return removals;
     }
 
-    /** Makes {@link ExportOptions}. For one thread. */
+    /** Builds {@link ExportOptions}. Not thread-safe. */
     public static final class Builder {
 
         private @Nullable String file;

@@ -4,10 +4,10 @@ import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.base.InternalApi;
 
 /**
- * This node has emptied its caches, because it may have missed evictions of other nodes. Events may be dropped.
+ * This node has cleared its caches, because it may have missed evictions of other nodes. Events may be dropped.
  *
- * @param cause {@code apart} if this node and another were cut off from each other for more than two and a half
- *     minutes, {@code paused} if this one stood still for that time
+ * @param cause {@code apart} if this node and another were separated by a network partition for more than two and a
+ *     half minutes, {@code paused} if this one was paused for that time
  */
 public record CachesEmptied(String cause) implements NodeEvent {
 

@@ -1,7 +1,7 @@
 package io.barrel.p2p.cache;
 
 /**
- * Receives the evictions of other nodes for one cache. Called on a thread of the node, one call after the other for all
+ * Receives the evictions of other nodes for one cache. Called on a thread of the node, one call at a time for all
  * caches, so a call that blocks delays the others.
  */
 public interface EvictionListener {

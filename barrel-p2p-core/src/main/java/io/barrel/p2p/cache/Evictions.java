@@ -4,12 +4,12 @@ import io.barrel.p2p.event.Subscription;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Removes keys from the caches of all other nodes. Values are never sent. A cache has the same name on all nodes. Any
- * thread.
+ * Removes keys from the caches of all other nodes. Values are never sent. A cache has the same name on all nodes.
+ * Thread-safe.
  *
- * <p>Connected nodes get an eviction in the time a broadcast takes, or with the next comparison if they missed it. A
- * node that may have missed one, because it or another was cut off or stood still for more than two and a half minutes,
- * empties all its caches.
+ * <p>Connected nodes get an eviction in the time a broadcast takes, or with the next anti-entropy round if they missed
+ * it. A node that may have missed one, because it or another was partitioned or paused for more than two and a half
+ * minutes, clears all its caches.
  */
 public interface Evictions {
 
@@ -26,9 +26,9 @@ public interface Evictions {
     /**
      * Removes a key from the cache of that name on all other nodes. The caller removes it on this node.
      *
-     * @return completes, on a thread of the node that may be blocked, when this node is telling the others. Fails with
-     *     {@link IllegalStateException} if it does not run or has too much to do; then the others clear that cache, as soon
-     *     as this node runs.
+     * @return completes, on a thread of the node that may be blocked, when this node is broadcasting the eviction.
+     *     Fails with {@link IllegalStateException} if it is not running or is overloaded; then the others clear that
+     *     cache, as soon as this node runs.
      * @throws IllegalArgumentException as {@link #listen}
      */
     CompletionStage<Void> evict(String cache, KeyHash key);

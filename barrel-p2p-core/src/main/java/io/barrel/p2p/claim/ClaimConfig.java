@@ -5,7 +5,7 @@ import io.barrel.p2p.replica.PartConfig;
 import java.time.Duration;
 
 /**
- * Parameters of elections, shards and schedules (docs/reference/configuration.md). Immutable; made by
+ * Parameters of elections, shards and schedules (docs/reference/configuration.md). Immutable; created by
  * {@link #builder()}.
  */
 public final class ClaimConfig implements PartConfig {
@@ -24,13 +24,15 @@ public final class ClaimConfig implements PartConfig {
         return new Builder();
     }
 
-    /** How long a node that finds no other node waits before it leads or owns something, and before it relies on
-     * its own maps and reminders; 0 to 10 min. */
+    /**
+     * How long a node that finds no other node waits before it becomes a leader or owns partitions, and before it
+     * relies on its own maps and reminders; 0 to 10 min.
+     */
     public Duration arrivalTimeout() {
         return arrivalTimeout;
     }
 
-    /** Makes a {@link ClaimConfig}. For one thread. */
+    /** Builds a {@link ClaimConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration arrivalTimeout = Duration.ofSeconds(20);

@@ -4,11 +4,12 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.Comparator;
 
 /**
- * Distinguishes successive holders of the same thing. Each holder has a greater fence than all earlier ones that it
- * knows of. A resource that remembers the greatest fence it has seen can refuse former holders.
+ * A fencing token: distinguishes successive holders of a leadership or a partition. Each holder has a greater token
+ * than all earlier ones that it knows of. A resource that remembers the greatest token it has seen can refuse former
+ * holders.
  *
- * @param term rises with each holder; a stamp of the holder's clock, greater than 0
- * @param holder the node that holds it; its name decides between equal terms
+ * @param term increases with each holder; a timestamp of the holder's clock, greater than 0
+ * @param holder the node that holds it; its name breaks ties between equal terms
  */
 public record Fence(long term, NodeId holder) implements Comparable<Fence> {
 

@@ -6,19 +6,19 @@ import java.util.Locale;
 public enum LossReason {
     /** The application gave it up. */
     RESIGNED,
-    /** Another node has it, with a greater fence. */
+    /** Another node has it, with a greater fencing token. */
     OUTBID,
     /** The process paused for so long that others may have taken over. */
     PAUSED,
     /** The clock of this node is so far ahead that others refuse what it claims. */
     WRONG_CLOCK,
-    /** The application's own check said that this node cannot do the work. */
+    /** The application's fitness check reported that this node cannot do the work. */
     UNFIT,
     /** Fewer candidates are left than the application requires. */
     TOO_FEW,
     /** It was moved to another node, to spread the work. */
     MOVED,
-    /** The node stops, or left the cluster. */
+    /** The node is stopping, or left the cluster. */
     STOPPED,
     /** The lease of an exclusive holder was not renewed in time, or the arbiter refused to renew it. */
     LEASE_EXPIRED;

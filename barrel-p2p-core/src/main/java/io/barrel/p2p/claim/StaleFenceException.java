@@ -1,8 +1,8 @@
 package io.barrel.p2p.claim;
 
 /**
- * A resource refused a caller because it has already seen a greater fence: another holder has taken over. The caller
- * has changed nothing.
+ * A resource refused a caller because it has already seen a greater fencing token: another holder has taken over. The
+ * caller has changed nothing.
  */
 public final class StaleFenceException extends RuntimeException {
 
@@ -14,14 +14,14 @@ public final class StaleFenceException extends RuntimeException {
      * Creates the exception.
      *
      * @param message which resource refused which node, and what can be done
-     * @param recorded the greatest fence that the resource has seen
+     * @param recorded the greatest fencing token that the resource has seen
      */
     public StaleFenceException(String message, Fence recorded) {
         super(message);
         this.recorded = recorded;
     }
 
-    /** The greatest fence that the resource has seen. */
+    /** The greatest fencing token that the resource has seen. */
     public Fence recorded() {
         return recorded;
     }

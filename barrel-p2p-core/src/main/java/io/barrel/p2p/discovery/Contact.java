@@ -5,7 +5,7 @@ import io.barrel.p2p.wire.PeerAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node to try to join through.
+ * A seed node: a node through which to join the cluster.
  *
  * @param node its name, if known; the node that answers must then have that name
  * @param address the address to dial

@@ -8,7 +8,7 @@ import io.barrel.p2p.wire.PeerAddress;
 import java.util.regex.Pattern;
 
 /**
- * A contact as it is written in configuration:
+ * A seed node as it is written in configuration:
  *
  * <ul>
  * <li>{@code name@host[:port]}: a named node, dialled at {@code host}. Only in this form is the part after the

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * A source of contacts. Called on a thread that may block, by one thread at a time; the caller bounds the whole
- * look-up, and interrupts a backend that takes longer than 10 s.
+ * A source of seed nodes (contacts). Called on a thread that may block, by one thread at a time; the caller applies a
+ * timeout to the whole look-up, and interrupts a backend that takes longer than 10 s.
  */
 public interface DiscoveryBackend {
 
@@ -29,7 +29,7 @@ public interface DiscoveryBackend {
     default void announce(Peer self) throws IOException {}
 
     /**
-     * This node leaves or stops: withdraws what {@link #announce} announced.
+     * Withdraws what {@link #announce} announced. Called when this node leaves or stops.
      *
      * @throws IOException if it could not be withdrawn
      */

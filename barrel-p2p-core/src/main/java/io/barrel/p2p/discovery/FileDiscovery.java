@@ -150,7 +150,7 @@ public final class FileDiscovery extends GradualDiscovery {
     }
 
     /**
-     * Writes {@code <node>.endpoint}, whole or not at all.
+     * Writes {@code <node>.endpoint}, atomically.
      *
      * @throws IOException if the directory cannot be created or written
      */

@@ -5,7 +5,7 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
- * When unused links are closed (docs/reference/configuration.md). Made by {@link #builder()}.
+ * When unused links are closed (docs/reference/configuration.md). Created by {@link #builder()}.
  *
  * @param sweepPeriod how often to look for them, 100 ms to 1 h
  * @param minAge how old a link must be to be closed, 0 to 1 day
@@ -30,7 +30,7 @@ public record ChannelGcConfig(Duration sweepPeriod, Duration minAge) {
         return new Builder();
     }
 
-    /** Makes a {@link ChannelGcConfig}. For one thread. */
+    /** Builds a {@link ChannelGcConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration sweepPeriod = DEFAULT.sweepPeriod;

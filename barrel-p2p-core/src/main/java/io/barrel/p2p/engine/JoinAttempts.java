@@ -5,8 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The results of the contacts that a node without neighbours tried last. A node with neighbours has them too while it has
- * never been synchronized, and at least as many contacts refuse it as it knows living members.
+ * The results of the contacts that a node without neighbours tried last. A node with neighbours has them too while it
+ * has never been synchronized, and at least as many contacts refuse it as it knows live members.
  *
  * @param contacts how many there were to try, without this node itself
  * @param refused how many of them answered, and refused this node or were refused by it

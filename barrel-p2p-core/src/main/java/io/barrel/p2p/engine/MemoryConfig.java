@@ -7,8 +7,8 @@ import io.barrel.p2p.replica.PartConfig;
 import java.util.List;
 
 /**
- * How much of the JVM's heap messages and broadcasts may take together while they wait, are handled or are kept, and how much maps and reminders may. Immutable; made by
- * {@link #builder()}.
+ * How much of the JVM's heap messages and broadcasts may use in total while they are queued, handled or cached, and how
+ * much maps and reminders may use. Immutable; created by {@link #builder()}.
  */
 public final class MemoryConfig implements PartConfig {
 
@@ -33,20 +33,20 @@ public final class MemoryConfig implements PartConfig {
         return new Builder();
     }
 
-    /** The share of the largest heap that the JVM may have, in percent. */
+    /** The share of the JVM's maximum heap, in percent. */
     public int heapPercent() {
         return heapPercent;
     }
 
     /**
-     * The share of the largest heap for the values of maps and reminders, in percent. Beyond it this node refuses writes,
-     * and a quarter beyond it the entries of other nodes. Tombstones may take half as much in addition.
+     * The share of the maximum heap for the values of maps and reminders, in percent. Beyond it this node refuses
+     * writes, and a quarter beyond it the entries of other nodes. Tombstones may take half as much in addition.
      */
     public int dataPercent() {
         return dataPercent;
     }
 
-    /** Makes a {@link MemoryConfig}. For one thread. */
+    /** Builds a {@link MemoryConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int heapPercent = NodeMemory.DEFAULT_PERCENT;

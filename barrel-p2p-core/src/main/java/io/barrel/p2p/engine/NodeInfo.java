@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  *     synchronization
  * @param catchingUp whether it has just started and is still learning which members there are and what services they offer:
  *     at most 3 s if no contact answers, otherwise 10 s, and another 10 s after a contact has accepted it
- * @param departedPeers how many of its active peers have left the cluster in order, or are known to have ended, and were not
- *     replaced; counted since it last lost one that fell silent
+ * @param departedPeers how many of its neighbours have left the cluster gracefully, or are known to have terminated,
+ *     and were not replaced; counted since it last lost one that fell silent
  * @param quicCodec name and version of its QUIC codec; null for a node of the test kit without a network
  */
 public record NodeInfo(

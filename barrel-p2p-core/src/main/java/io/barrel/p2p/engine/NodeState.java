@@ -6,15 +6,15 @@ import java.util.Locale;
 public enum NodeState {
     /** Not started, or stopped. */
     STOPPED,
-    /** It has had no active peer yet, or the last one is known to be gone. Contacts are being tried. */
+    /** It has had no neighbour yet, or the last one is known to be gone. Contacts are being tried. */
     JOINING,
     /** It knows no contact: a first node that others may join. */
     ALONE,
-    /** It has at least one active peer. */
+    /** It has at least one neighbour. */
     JOINED,
     /**
-     * It lost its last active peer, which neither left normally nor is known to have ended. Contacts are tried without end. The state also ends if the
-     * roster learns later that the peer has left.
+     * It lost its last neighbour, which neither left gracefully nor is known to have terminated. Contacts are retried
+     * indefinitely. The state also ends if the member list shows later that the peer has left.
      */
     ISOLATED,
     /** It left the overlay on request, and still runs. */

@@ -36,7 +36,7 @@ public final class NodeStartException extends RuntimeException {
 
     /** What keeps a node from starting. */
     public enum Kind {
-        /** The UDP port is taken, or the address does not belong to this host. */
+        /** The UDP port is in use, or the address does not belong to this host. */
         BIND_FAILED,
         /** A directory cannot be created or written. */
         DIRECTORY_NOT_WRITABLE,

@@ -4,11 +4,11 @@ import java.util.Locale;
 
 /** Why a peer left the active view. */
 public enum DownReason {
-    /** The peer said that it leaves the cluster. */
+    /** The peer announced that it is leaving the cluster. */
     GRACEFUL,
     /** The link was lost and could not be dialled again, or the peer came back as a newer incarnation. */
     NODEDOWN,
-    /** One side made room for another peer; the peer itself is well. */
+    /** One side made room for another peer; the peer itself is healthy. */
     DROPPED,
     /** The peer was refused: authentication, admission or revocation. */
     REJECTED,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param node the member
  * @param incarnation its incarnation
- * @param left whether it said itself that it leaves; then there is neither accuser nor reason
+ * @param left whether it left gracefully; then there is neither accuser nor reason
  * @param accuser the node that could not reach it
  * @param reason how the accuser noticed that
  */

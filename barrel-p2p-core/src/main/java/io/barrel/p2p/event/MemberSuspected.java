@@ -3,8 +3,8 @@ package io.barrel.p2p.event;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * A node could not reach a member. The member is marked dead unless it refutes that in time, or a node that hears it
- * vouches for it.
+ * A node could not reach a member. The member is marked dead unless it refutes that in time, or a node that can reach
+ * it vouches for it.
  *
  * @param node the member
  * @param incarnation its incarnation

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An event that a node publishes to its application. Events are published in order by one dispatcher thread, after the
- * state they tell of has changed: a listener that reads the state sees at least this change.
+ * state they describe has changed: a listener that reads the state sees at least this change.
  *
  * <p>Each part of a node has its own types of events, and later releases may add more. Code that handles events of all
  * types can show them by the methods below. Events are immutable.
@@ -28,6 +28,6 @@ public interface NodeEvent {
         return null;
     }
 
-    /** What happened, without the {@link #cause}, as one line for people. */
+    /** What happened, without the {@link #cause}, as one human-readable line. */
     String text();
 }

@@ -1,6 +1,6 @@
 package io.barrel.p2p.event;
 
-/** This node left the overlay on request. It joins again only on request or after a restart. */
+/** This node left the cluster on request. It joins again only on request or after a restart. */
 public record NodeLeft() implements P2pEvent {
 
     @Override

@@ -3,7 +3,8 @@ package io.barrel.p2p.event;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * A peer left the active view. Only {@link DownReason#NODEDOWN} means that something failed.
+ * A peer is no longer a neighbour: it left the active view, and may still be a member of the cluster. Only
+ * {@link DownReason#NODEDOWN} means that something failed.
  *
  * @param node the peer
  * @param reason why it left

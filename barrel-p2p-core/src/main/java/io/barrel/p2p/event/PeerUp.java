@@ -3,7 +3,8 @@ package io.barrel.p2p.event;
 import io.barrel.p2p.wire.NodeId;
 
 /**
- * A peer entered the active view: an authenticated link to it is up and both sides agreed on the edge.
+ * A peer became a neighbour, which means that it entered the active view: an authenticated link to it is up and both
+ * sides agreed on the edge.
  *
  * @param node the peer
  */

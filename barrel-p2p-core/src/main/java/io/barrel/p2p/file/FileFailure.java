@@ -1,6 +1,9 @@
 package io.barrel.p2p.file;
 
-/** Why the receiver did not take a file: the reason of a {@link FileRefusedException} or a {@link ReceiverFailedException}. */
+/**
+ * Why the receiver did not accept a file: the reason of a {@link FileRefusedException} or a
+ * {@link ReceiverFailedException}.
+ */
 public enum FileFailure {
     /** Refused: the file is longer than the {@code maxLength} of the receiver. */
     TOO_LARGE,

@@ -16,9 +16,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.LongConsumer;
 
 /**
- * Sends files to other nodes. A file arrives whole and with the right checksum, or not at all. One whose transfer was interrupted goes on where it ended when it is
- * sent again, within a day; a node keeps the last 16 that were interrupted, for each directory. Files are independent of each other, whatever their names and
- * content. Thread-safe.
+ * Sends files to other nodes. A file arrives complete and with the right checksum, or not at all. An interrupted
+ * transfer resumes where it stopped if the file is sent again within a day; a node keeps the last 16 that were
+ * interrupted, for each directory. Files are independent of each other, whatever their names and content. Thread-safe.
  */
 public final class FileTransfer {
 
@@ -29,17 +29,17 @@ public final class FileTransfer {
 
     private final Streams streams;
 
-    /** Files that go over these streams. */
+    /** Creates a file transfer that uses these streams. */
     public FileTransfer(Streams streams) {
         this.streams = streams;
     }
 
     /**
-     * Takes the files that other nodes send with a tag, until the subscription is closed.
+     * Accepts the files that other nodes send with a tag, until the subscription is closed.
      *
      * @param tag as of {@link Streams#accept}; no other stream may use it
      * @param directory where files are until the handler has them; for this tag and this node alone, and created if it is missing
-     * @param maxLength the longest file, in bytes; longer ones are refused before they are sent
+     * @param maxLength the maximum file size, in bytes; larger files are refused before they are sent
      * @throws IllegalArgumentException if the tag is out of bounds
      * @throws IllegalStateException if the tag has a handler already
      */
@@ -48,16 +48,16 @@ public final class FileTransfer {
     }
 
     /**
-     * Sends a file. Blocks until the handler of the other node has taken it.
+     * Sends a file. Blocks until the handler of the other node has handled it.
      *
      * @param to a member, which may be this node
-     * @param tag what the other node accepts it with
+     * @param tag the tag under which the other node accepts files
      * @param name for the other application, at most 3,000 bytes of UTF-8
      * @param content what is sent
      * @param progress gets how many bytes of the file have been sent, those of an earlier attempt included; called on this thread after each 64 KiB
      * @throws FileRefusedException if the other node refuses the file
      * @throws ReceiverFailedException if the handler or the disk of the other node fails
-     * @throws StreamException if no stream can be opened, or it fails; send the file again to go on
+     * @throws StreamException if no stream can be opened, or it fails; send the file again to resume
      * @throws IOException if the content cannot be read
      * @throws IllegalArgumentException if the tag or the name is out of bounds
      */
@@ -72,7 +72,7 @@ public final class FileTransfer {
         }
     }
 
-    /** As {@link #send(NodeId, String, String, FileContent, LongConsumer)}, without news of the progress. */
+    /** As {@link #send(NodeId, String, String, FileContent, LongConsumer)}, without a progress callback. */
     public void send(NodeId to, String tag, String name, FileContent content) throws IOException {
         send(to, tag, name, content, sent -> {});
     }

@@ -23,7 +23,7 @@ public final class ReceivedFile {
         return from;
     }
 
-    /** What that node calls it. Anything may be in it, such as {@code ../}: do not make a path of it. */
+    /** The name that the sender gave it. It may contain anything, such as {@code ../}: do not use it as a path. */
     public String name() {
         return name;
     }

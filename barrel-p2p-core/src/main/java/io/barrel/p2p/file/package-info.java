@@ -1,4 +1,4 @@
-/** Files that go from one node to another. */
+/** File transfer between nodes. */
 @NullMarked
 package io.barrel.p2p.file;
 

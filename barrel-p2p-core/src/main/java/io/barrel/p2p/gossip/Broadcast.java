@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * A message to every node.
  *
- * @param topic what it is about
- * @param origin the node that published it, as claimed by the neighbour that passed it on
+ * @param topic its topic
+ * @param origin the node that published it, as claimed by the neighbour that forwarded it
  * @param payload its bytes, read-only, with their own position
  * @param context what was sent with the payload, such as the trace; empty if it passed a node of an earlier version
  */

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Broadcasts to every node of the cluster, by topic. Any thread.
+ * Broadcasts to every node of the cluster, by topic. Thread-safe.
  *
- * <p>A broadcast is delivered at most once per subscription, on the node that published it too. Broadcasts of one node to
- * one topic arrive in the order in which they were published, unless one had to be repaired or a neighbour came or went
- * meanwhile; nothing more is promised.
+ * <p>A broadcast is delivered at most once per subscription, on the node that published it too. Broadcasts of one node
+ * to one topic arrive in the order in which they were published, unless one had to be repaired or a neighbour was added
+ * or removed meanwhile; there is no other guarantee.
  */
 public interface Gossip {
 
@@ -25,8 +25,8 @@ public interface Gossip {
      *
      * @param topic 1 to {@link #MAX_TOPIC} bytes of UTF-8, not beginning with {@link #RESERVED_PREFIX}
      * @param payload position to limit, copied before this returns
-     * @return completes when the broadcast is on its way to the neighbours, on a thread of the node that may be blocked;
-     *     fails with {@link GossipException} if too much waits to be sent or the node does not run
+     * @return completes when the broadcast is being sent to the neighbours, on a thread of the node that may be
+     *     blocked; fails with {@link GossipException} if the send queue is full or the node is not running
      * @throws IllegalArgumentException if the topic is out of bounds or the payload larger than
      *     {@link GossipConfig#maxBroadcast}
      */

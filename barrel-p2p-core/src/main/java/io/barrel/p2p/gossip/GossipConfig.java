@@ -5,7 +5,7 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
- * Parameters of Plumtree (docs/reference/configuration.md). Made by {@link #builder()}.
+ * Parameters of Plumtree (docs/reference/configuration.md). Created by {@link #builder()}.
  *
  * @param maxBroadcast the largest payload, in bytes, 1 to 1 MiB
  * @param announceDelay how long an announcement may wait for others, 1 ms to 1 s
@@ -14,8 +14,8 @@ import java.time.Duration;
  * @param optimizationThreshold by how many hops a lazy path must be shorter to replace an eager one, 1 to 32
  * @param cacheAge how long a broadcast is kept for nodes that ask for it, 1 s to 10 min
  * @param cacheBytes how many bytes of broadcasts are kept, at least {@code maxBroadcast}
- * @param queueLength broadcasts that may wait for one subscriber, 1 to 65,536
- * @param queueBytes bytes that may wait for one subscriber, at least {@code maxBroadcast}
+ * @param queueLength broadcasts that may be queued for one subscriber, 1 to 65,536
+ * @param queueBytes bytes that may be queued for one subscriber, at least {@code maxBroadcast}
  * @param listenerThreads listeners that may run, and block, at once, 1 to 10,000
  */
 public record GossipConfig(
@@ -119,7 +119,7 @@ public record GossipConfig(
         }
     }
 
-    /** Makes a {@link GossipConfig}. For one thread. */
+    /** Builds a {@link GossipConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int maxBroadcast = DEFAULT.maxBroadcast;

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record GossipStatus(List<NodeId> eager, List<NodeId> lazy, int cachedMessages, long cachedBytes, int missing) {
 
-    /** The status of a node that does not run. */
+    /** The status of a node that is not running. */
     public static final GossipStatus NONE = new GossipStatus(List.of(), List.of(), 0, 0, 0);
 
     /** Copies the lists. */

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The participation of this node in an election. It lasts until it is closed, even if the node is stopped and started
- * again. Any thread.
+ * again. Thread-safe.
  */
 public interface Candidacy extends AutoCloseable {
 
@@ -20,21 +20,23 @@ public interface Candidacy extends AutoCloseable {
         return Guarantee.BEST_EFFORT;
     }
 
-    /** The leadership of this node; empty if it does not lead now. */
+    /** The leadership of this node; empty if it is not the leader now. */
     Optional<Leadership> leadership();
 
-    /** Calls a listener with the present state, and again whenever it has changed. */
+    /** Calls a listener with the current state, and again whenever it has changed. */
     Subscription listen(LeadershipListener listener);
 
     /**
-     * Waits until the election is decided. Afterwards {@link #leadership} tells whether this node or another one leads.
-     * Nobody leads for a while after the start of a node, and during a failover.
+     * Waits until the election is decided. Afterwards {@link #leadership} shows whether this node or another one is the
+     * leader. There is no leader for a while after the start of a node, and during a failover.
      *
-     * @param maxVacancy how long the election may have been without a leader, 0 to a day. It is counted from the start of
-     *     this node or the loss of the last leader, not from this call, so repeated calls do not wait longer in all
-     * @return completes when a node leads; at once if one does. Fails with a {@link java.util.concurrent.TimeoutException}
-     *     that names the cause if nobody has led for {@code maxVacancy}, and with an {@link IllegalStateException} if this
-     *     node does not run or stops. Cancel its {@link CompletionStage#toCompletableFuture future} to stop waiting
+     * @param maxVacancy how long the election may have been without a leader, 0 to a day. It is counted from the start
+     *     of this node or the loss of the last leader, not from this call, so repeated calls do not wait longer in
+     *     total
+     * @return completes when a leader is elected; immediately if there is one. Fails with a
+     *     {@link java.util.concurrent.TimeoutException} that names the cause if there has been no leader for
+     *     {@code maxVacancy}, and with an {@link IllegalStateException} if this node is not running or stops. Cancel
+     *     its {@link CompletionStage#toCompletableFuture future} to stop waiting
      * @throws IllegalArgumentException if the duration is out of bounds
      */
     default CompletionStage<Void> decided(Duration maxVacancy) {
@@ -43,10 +45,10 @@ public interface Candidacy extends AutoCloseable {
 
     /**
      * Gives up the leadership if this node leads, and does not stand as a candidate for a while. If there is no other
-     * candidate, nobody leads during that time.
+     * candidate, there is no leader during that time.
      *
-     * @param abstain how long this node is no candidate, 0 to a day
-     * @return completes when other nodes have been told; at once if this node does not lead
+     * @param abstain how long this node is not a candidate, 0 to a day
+     * @return completes when other nodes have been notified; at once if this node does not lead
      */
     CompletionStage<Void> resign(Duration abstain);
 

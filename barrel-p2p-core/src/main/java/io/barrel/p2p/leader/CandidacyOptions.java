@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** How a node takes part in an election. Immutable; made by {@link #builder()}. */
+/** How a node takes part in an election. Immutable; created by {@link #builder()}. */
 public final class CandidacyOptions {
 
     /** Priority 0, leads even without other candidates, best effort. */
@@ -37,12 +37,12 @@ public final class CandidacyOptions {
         return priority;
     }
 
-    /** Whether a leader with a lower priority gives way to this node. */
+    /** Whether this node preempts a leader with a lower priority. */
     public boolean preempt() {
         return preempt;
     }
 
-    /** How many candidates that are not suspected there must be, this node included, for it to lead. */
+    /** The quorum: how many unsuspected candidates, including this node, it needs to be the leader. */
     public int minimumCandidates() {
         return minimumCandidates;
     }
@@ -52,7 +52,7 @@ public final class CandidacyOptions {
         return guarantee;
     }
 
-    /** The check whether this node can do the work; null if there is none. */
+    /** The fitness check, which returns whether this node can do the work; null if there is none. */
     public @Nullable BooleanSupplier fit() {
         return fit;
     }
@@ -72,7 +72,7 @@ public final class CandidacyOptions {
         return Objects.hash(priority, preempt, minimumCandidates, guarantee, fit);
     }
 
-    /** Makes {@link CandidacyOptions}. For one thread. */
+    /** Builds {@link CandidacyOptions}. Not thread-safe. */
     public static final class Builder {
 
         private int priority;

@@ -32,12 +32,15 @@ public final class Election {
         return name;
     }
 
-    /** The leader; empty if nobody leads. */
+    /** The leader; empty if there is none. */
     public Optional<Leader> leader() {
         return leader;
     }
 
-    /** For how long nobody has led; zero if a node leads. The time in which this node waited for its cluster after a start does not count. */
+    /**
+     * How long there has been no leader; zero if there is one. The time in which this node waited for its cluster after
+     * a start does not count.
+     */
     public Duration vacancy() {
         return vacancy;
     }

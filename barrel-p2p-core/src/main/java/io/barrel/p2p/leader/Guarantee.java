@@ -3,9 +3,9 @@ package io.barrel.p2p.leader;
 /** How strictly an election, a job or a lock has only one holder. */
 public enum Guarantee {
     /**
-     * One leader, as long as the network is not split and no process pauses. In a split network, each side may have a
-     * leader, and after a pause there may be two for a moment. If two leaders must never act at the same time, the
-     * resource has to check the {@linkplain Leadership#fence() fence}.
+     * One leader, as long as there is no network partition and no long GC pause. During a network partition, each side
+     * may have a leader (split-brain), and after a pause there may be two for a moment. If two leaders must never act
+     * at the same time, the resource has to check the {@linkplain Leadership#fence() fencing token}.
      */
     BEST_EFFORT,
     /**
@@ -16,10 +16,10 @@ public enum Guarantee {
     @Deprecated
     MAJORITY,
     /**
-     * Never two holders at once: the candidate that the cluster has chosen also needs a lease from a {@link LeaseArbiter},
-     * such as the application's database. Without the arbiter there is no holder. {@link Leadership#isHeld} is never true
-     * on two nodes at once, but a statement that was already sent still needs the {@linkplain Leadership#fence() fence}.
-     * All nodes that take part must ask for this guarantee.
+     * Never two holders at once: the candidate that the cluster has chosen also needs a lease from a
+     * {@link LeaseArbiter}, such as the application's database. Without the arbiter there is no holder.
+     * {@link Leadership#isHeld} is never true on two nodes at once, but a statement that was already sent still needs
+     * the {@linkplain Leadership#fence() fencing token}. All nodes that take part must ask for this guarantee.
      */
     EXCLUSIVE
 }

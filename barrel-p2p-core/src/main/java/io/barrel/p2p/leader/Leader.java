@@ -31,7 +31,7 @@ public final class Leader {
         return fence.holder();
     }
 
-    /** Distinguishes this leader from those before and after it. */
+    /** The fencing token, which distinguishes this leader from those before and after it. */
     public Fence fence() {
         return fence;
     }

@@ -5,12 +5,12 @@ import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * According to this node, the leader of an election has changed, or nobody leads any longer. Events may be dropped, so
- * use them for logs and pages; code that acts on a change uses {@link Candidacy#listen}.
+ * According to this node, the leader of an election has changed, or there is no leader any more. Events may be dropped,
+ * so use them for logs and pages; code that acts on a change uses {@link Candidacy#listen}.
  *
  * @param election the name of the election
- * @param leader the node that leads now; null if nobody leads
- * @param former the node that led before; null if nobody led
+ * @param leader the current leader; null if there is none
+ * @param former the previous leader; null if there was none
  */
 public record LeaderChanged(
         String election, @Nullable NodeId leader, @Nullable NodeId former) implements NodeEvent {

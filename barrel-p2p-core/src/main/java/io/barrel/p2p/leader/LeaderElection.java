@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Elects one node for work that only one node should do. Any thread. */
+/** Elects one node for work that only one node should do. Thread-safe. */
 public interface LeaderElection {
 
     /** The maximum length of the name of an election, in bytes of UTF-8. */
@@ -28,14 +28,14 @@ public interface LeaderElection {
     Candidacy campaign(String election, CandidacyOptions options);
 
     /**
-     * The leader, according to this node; in a split network, the other side may have another one. Empty while nobody
-     * leads, and while this node is stopped.
+     * The leader, according to this node; during a network partition, the other side may have another one. Empty while
+     * there is no leader, and while this node is stopped.
      */
     Optional<Leader> leader(String election);
 
     /**
-     * Whether this node leads, as far as it knows; it may have just lost the leadership. To be sure during the work,
-     * call {@link Leadership#requireHeld} and use the fence.
+     * Whether this node is the leader, as far as it knows; it may have just lost the leadership. To be sure during the
+     * work, call {@link Leadership#requireHeld} and use the fencing token.
      */
     boolean isLeader(String election);
 
@@ -46,8 +46,8 @@ public interface LeaderElection {
      * Gives up the leadership if this node leads. Does the same as {@link Candidacy#resign}, without a reference to the
      * candidacy.
      *
-     * @param abstain how long this node is no candidate, 0 to a day
-     * @return completes when other nodes have been told
+     * @param abstain how long this node is not a candidate, 0 to a day
+     * @return completes when other nodes have been notified
      * @throws IllegalStateException if this node does not take part
      */
     default CompletionStage<Void> resign(String election, Duration abstain) {

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * One period during which this node leads an election. Once lost, it is never held again: if this node leads again,
- * that is another object. Any thread.
+ * that is another object. Thread-safe.
  */
 public interface Leadership {
 
@@ -14,15 +14,15 @@ public interface Leadership {
     String election();
 
     /**
-     * Greater than the fence of every earlier leader that this node has heard of. Resources can use it to refuse former
-     * leaders.
+     * The fencing token: greater than that of every earlier leader that this node knows of. Resources can use it to
+     * refuse former leaders.
      */
     Fence fence();
 
     /**
-     * Whether this node leads now. After the process has paused for 2.5 s or more, already the first call returns
-     * false. With {@link Guarantee#EXCLUSIVE}, each call also checks that the lease has not expired. This check does not
-     * stop a statement that is already running: that takes a {@link #fence}.
+     * Whether this node leads now. After the process has paused for 2.5 s or more, even the first call returns false.
+     * With {@link Guarantee#EXCLUSIVE}, each call also checks that the lease has not expired. This check does not stop
+     * a statement that is already running: that needs a {@linkplain #fence fencing token}.
      */
     boolean isHeld();
 
@@ -33,17 +33,17 @@ public interface Leadership {
      */
     void requireHeld();
 
-    /** Completes when this node no longer leads. Never on the loop of the node. */
+    /** Completes when this node no longer leads. It never completes on the node's event loop. */
     CompletionStage<LossReason> lost();
 
     /**
-     * Reports that a resource refused this leader because it has seen a greater fence. If another node is known to
-     * lead, or that fence is more than a minute ahead, this node gives up its leadership and is no candidate for a
-     * while: for a minute at first, for ten minutes at most. Otherwise the node with that fence is gone and this node
-     * never heard of it. Then this leadership is lost with {@link LossReason#OUTBID}, and the next one has a greater
-     * fence than the recorded one.
+     * Reports that a resource refused this leader because it has seen a greater fencing token. If another node is known
+     * to lead, or that token is more than a minute ahead, this node gives up its leadership and is not a candidate for
+     * a while: for a minute at first, for ten minutes at most. Otherwise the node with that token is gone and this node
+     * never knew of it. Then this leadership is lost with {@link LossReason#OUTBID}, and the next one has a greater
+     * token than the recorded one.
      *
-     * @param recorded the greatest fence that the resource has seen
+     * @param recorded the greatest fencing token that the resource has seen
      */
     void refused(Fence recorded);
 }

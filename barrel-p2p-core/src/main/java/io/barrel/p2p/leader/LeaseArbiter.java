@@ -20,13 +20,14 @@ public interface LeaseArbiter {
      * from some moment after this call began.
      *
      * @param minimumTerm greater than 0
-     * @return the term of the holder's fence: at least {@code minimumTerm}, and greater than all earlier terms of this
-     *     lease. Empty if the lease is held
+     * @return the term of the holder's fencing token: at least {@code minimumTerm}, and greater than all earlier terms
+     *     of this lease. Empty if the lease is held
      */
     CompletionStage<OptionalLong> acquire(LeaseRequest request, long minimumTerm);
 
     /**
-     * Lets the lease expire after the duration of the request, counted as in {@link #acquire}, if its holder still has it.
+     * Extends the lease so that it expires after the duration of the request, counted as in {@link #acquire}, if its
+     * holder still has it.
      *
      * @return false, without any change, if the lease has expired, was released or has another holder
      */

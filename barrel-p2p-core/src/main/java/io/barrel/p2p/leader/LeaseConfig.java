@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases of {@link Guarantee#EXCLUSIVE}. Pass it to {@code BarrelP2pConfig.Builder.with}. Immutable; made by
+ * The leases of {@link Guarantee#EXCLUSIVE}. Pass it to {@code BarrelP2pConfig.Builder.with}. Immutable; created by
  * {@link #builder()}.
  */
 public final class LeaseConfig implements PartConfig {
@@ -32,7 +32,7 @@ public final class LeaseConfig implements PartConfig {
         return new Builder();
     }
 
-    /** Who grants the leases; empty if nobody does. */
+    /** The arbiter that grants the leases; empty if there is none. */
     public Optional<LeaseArbiter> arbiter() {
         return Optional.ofNullable(arbiter);
     }
@@ -75,7 +75,7 @@ public final class LeaseConfig implements PartConfig {
         }
     }
 
-    /** Makes a {@link LeaseConfig}. For one thread. */
+    /** Builds a {@link LeaseConfig}. Not thread-safe. */
     public static final class Builder {
 
         private @Nullable LeaseArbiter arbiter;

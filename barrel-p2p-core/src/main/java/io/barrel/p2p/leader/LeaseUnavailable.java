@@ -3,7 +3,7 @@ package io.barrel.p2p.leader;
 import io.barrel.p2p.event.NodeEvent;
 
 /**
- * This node was chosen for an exclusive election, job or lock, but does not get its lease. Published at most once a
+ * This node was chosen for an exclusive election, job or lock, but cannot acquire its lease. Published at most once a
  * minute for each lease.
  *
  * @param lease the {@linkplain LeaseRequest#name name} of the lease

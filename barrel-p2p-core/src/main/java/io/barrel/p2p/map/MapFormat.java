@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** Writes keys or values as bytes, and reads them. Must be the same on all nodes. Called by several threads at once. */
+/**
+ * Serializes and deserializes keys or values. Must be the same on all nodes. Called by several threads concurrently.
+ */
 public interface MapFormat<T> {
 
     /** Text as UTF-8. */
@@ -41,8 +43,8 @@ public interface MapFormat<T> {
     };
 
     /**
-     * Writes an object. A {@code put} reads the bytes back, and is refused if that fails. Equal keys may give different
-     * bytes only if they are still equal when read back.
+     * Serializes an object. A {@code put} reads the bytes back, and is refused if that fails. Equal keys may give
+     * different bytes only if they are still equal when read back.
      *
      * @return the bytes from position to limit; they are copied
      * @throws Exception if that is not possible
@@ -50,7 +52,7 @@ public interface MapFormat<T> {
     ByteBuffer write(T object) throws Exception;
 
     /**
-     * Reads an object that any node may have written, also one with another version of the program.
+     * Deserializes an object that any node may have written, also one with another version of the program.
      *
      * @param bytes read-only, from position to limit
      * @throws Exception if that is not possible: the entry is hidden on this node, and kept

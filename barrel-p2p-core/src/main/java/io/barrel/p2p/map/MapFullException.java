@@ -4,8 +4,8 @@ import io.barrel.p2p.internal.base.InternalApi;
 
 /**
  * A value was not written, because its map, or all maps together, have the maximum number of keys, or because maps and
- * reminders take their share of the heap. Removals, and values that are no larger than those they replace, are still
- * accepted.
+ * reminders have used up their share of the heap. Removals, and values that are no larger than those they replace, are
+ * still accepted.
  */
 public final class MapFullException extends RuntimeException {
 

@@ -1,18 +1,18 @@
 package io.barrel.p2p.map;
 
 /**
- * Receives the changes of a map. Called on a thread of the node for such listeners, for one key after the other, and
- * may block. Exceptions are logged.
+ * Receives the changes of a map. Called on a thread of the node for such listeners, for one key at a time, and may
+ * block. Exceptions are logged.
  */
 @FunctionalInterface
 public interface MapListener<K, V> {
 
-    /** A key has a new value. */
+    /** Called when a key has a new value. */
     void changed(K key, V value);
 
     /**
-     * A key no longer has a value, or none that this program can read. Also called for keys that the listener was not
-     * told of before. Does nothing by default.
+     * Called when a key no longer has a value, or none that this program can read. Also called for keys that the
+     * listener was not notified of before. Does nothing by default.
      */
     default void removed(K key) {}
 }

@@ -5,7 +5,7 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Options for the writes of a node to a map. Immutable; made by {@link #builder()}. */
+/** Options for the writes of a node to a map. Immutable; created by {@link #builder()}. */
 public final class MapOptions {
 
     /** 100,000 keys, and values that do not expire. */
@@ -49,7 +49,7 @@ public final class MapOptions {
         return timeToLive;
     }
 
-    /** Makes {@link MapOptions}. For one thread. */
+    /** Builds {@link MapOptions}. Not thread-safe. */
     public static final class Builder {
 
         private int maxEntries = 100_000;

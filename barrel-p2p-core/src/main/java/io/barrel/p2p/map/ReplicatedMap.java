@@ -9,20 +9,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A map that every node holds whole, in memory and on disk. Reads are local, and writes reach all nodes. If two nodes
- * write a key at the same time, one of the writes is lost, the same one on all nodes. So a map is not for counters,
- * locks, or values that are computed from the old ones, and it is no {@link java.util.Map}.
+ * A map that every node holds in full, in memory and on disk. It is eventually consistent: reads are local, and writes
+ * are replicated to all nodes. If two nodes write a key concurrently, the last write wins: one of the writes is lost,
+ * the same one on all nodes. So a map is not for counters, locks, or values that are computed from the old ones, and it
+ * is not a {@link java.util.Map}.
  *
  * <p>Entries whose keys deserialize to equal objects are one entry, even if their bytes differ, as after the class of
- * the keys has gained a field. The one written last counts, and {@link #remove} removes all that this node has.
+ * the keys has gained a field. The last write wins, and {@link #remove} removes all that this node has.
  *
- * <p>Any thread; never waits for the network or the disk. Keys and values are never null. Writing methods throw {@link
- * IllegalArgumentException} if a key or a value cannot be written as bytes or has too many: a key {@link
- * ReplicatedMaps#MAX_KEY}, a value {@link ReplicatedMaps#MAX_VALUE}. Those that put also throw it if the map could not
- * read the value back. Their stages complete when the change is on the disk of this node. The others get it
- * independently of that. They fail with {@link MapFullException} if there is no room, with {@link
- * IllegalStateException} while the node is stopped, and with {@link io.barrel.p2p.store.StoreException} if the change
- * was made and reaches all nodes, but cannot be written to the disk of this node now.
+ * <p>Thread-safe; never waits for the network or the disk. Keys and values are never null. Writing methods throw
+ * {@link IllegalArgumentException} if a key or a value cannot be serialized, or exceeds {@link ReplicatedMaps#MAX_KEY}
+ * or {@link ReplicatedMaps#MAX_VALUE} bytes. The put methods also throw it if the map could not read the value back.
+ * The returned {@code CompletionStage} completes when the change is on the disk of this node. Replication is
+ * independent of that. The stage fails with {@link MapFullException} if there is no room, with
+ * {@link IllegalStateException} while the node is stopped, and with {@link io.barrel.p2p.store.StoreException} if the
+ * change was made and reaches all nodes, but cannot be written to the disk of this node now.
  *
  * <p>If a key is stored in several serialized forms, {@code put} deletes those that are no larger than its own, because
  * a larger one may have a field that this node does not know. A remaining form reappears when the later one expires,
@@ -37,9 +38,9 @@ public interface ReplicatedMap<K, V> {
     String name();
 
     /**
-     * The value of a key as this node knows it, read again at each call; empty if there is none, or none that this
-     * program can read. A thread reads its own writes at once, also with {@link #size} and {@link #snapshot}. Until
-     * the node is {@linkplain io.barrel.p2p.store.Synchronization synchronized}, other nodes may have a value that it
+     * The value of a key as this node knows it, deserialized at each call; empty if there is none, or none that this
+     * program can read. A thread reads its own writes at once, also with {@link #size} and {@link #snapshot}. Until the
+     * node is {@linkplain io.barrel.p2p.store.Synchronization synchronized}, other nodes may have a value that it
      * lacks.
      */
     Optional<V> get(K key);
@@ -51,8 +52,9 @@ public interface ReplicatedMap<K, V> {
      * Sets the values of several keys, each as {@link #put(Object, Object)} does. Much faster than waiting for each.
      *
      * <p>All entries are serialized and checked before this returns: if it throws, none is written. The writes are not
-     * atomic: readers on any node may see some before others, and a failure undoes none. The stage completes when all
-     * are on the disk of this node. After it has failed, the call may be repeated.
+     * atomic: readers on any node may see some before others, and a failure undoes none. The returned
+     * {@code CompletionStage} completes when all are on the disk of this node. After it has failed, the call may be
+     * retried.
      *
      * <p>The input may have any size. It is written in batches of at most 1,000 entries and 512 KiB, each when the one
      * before is on disk. Only the first batch is ordered with the caller's next reads and writes, so wait for the stage
@@ -77,17 +79,17 @@ public interface ReplicatedMap<K, V> {
 
     /**
      * Sets a value that lasts only while this node runs. All nodes hide it when this node leaves or dies, and it does
-     * not return when this node starts again. In a split network, nodes on the other side do not see the value.
+     * not return when this node starts again. During a network partition, nodes on the other side do not see the value.
      */
     CompletionStage<Void> putWhileHere(K key, V value);
 
     /**
      * Removes the value of a key on all nodes, even if this node has not received it yet. Only a write with a later
-     * timestamp survives. Never fails for want of room.
+     * timestamp survives. Never fails because the map is full.
      */
     CompletionStage<Void> remove(K key);
 
-    /** Removes all that this node knows and all that is older, at once. */
+    /** Removes, in one step, all entries that this node knows and all older ones. */
     CompletionStage<Void> clear();
 
     /** How many keys have a value. */
@@ -109,7 +111,7 @@ public interface ReplicatedMap<K, V> {
      * As {@link #listen(MapListener)}, for one key: calls the listener if the key has a value, and then for every change
      * of that key, including its expiry and {@link #clear}.
      *
-     * @throws IllegalArgumentException if the key cannot be written as bytes or has too many
+     * @throws IllegalArgumentException if the key cannot be serialized or is too large
      */
     default Subscription listen(K key, MapListener<K, V> listener) {
         return listen(new MapListener<>() {

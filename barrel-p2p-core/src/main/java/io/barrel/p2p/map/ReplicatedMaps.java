@@ -2,7 +2,7 @@ package io.barrel.p2p.map;
 
 import java.util.List;
 
-/** The maps of the cluster. A map exists as soon as a node writes to it; it need not be created. Any thread. */
+/** The maps of the cluster. A map exists as soon as a node writes to it; it need not be created. Thread-safe. */
 public interface ReplicatedMaps {
 
     /** The longest name, in bytes of UTF-8. */
@@ -14,18 +14,21 @@ public interface ReplicatedMaps {
     /** The longest value, in bytes. */
     int MAX_VALUE = 64_000;
 
-    /** The most keys of all maps together. Removed keys do not count. The heap may allow fewer: see {@link MapFullException}. */
+    /**
+     * The maximum number of keys of all maps together. Removed keys do not count. The heap may allow fewer: see
+     * {@link MapFullException}.
+     */
     int MAX_ENTRIES = 500_000;
 
     /**
-     * A map by its name. Nodes that call it by the same name see the same entries; each call gives a new object for
-     * them.
+     * Returns the map with that name. Nodes that call it by the same name see the same entries; each call returns a new
+     * object for them.
      *
      * @param name 1 to {@value #MAX_NAME} bytes of UTF-8, without control characters
      * @param keys for any format but {@link MapFormat#TEXT} and {@link MapFormat#BYTES} the node indexes the deserialized
      *     keys at the first use. Calls with an equal format share that index, so do not create a format for each call
-     * @param options hold for what is written by the returned object
-     * @throws IllegalArgumentException if the name cannot be used; says why
+     * @param options apply to writes through the returned object
+     * @throws IllegalArgumentException if the name is not valid
      */
     <K, V> ReplicatedMap<K, V> map(String name, MapFormat<K> keys, MapFormat<V> values, MapOptions options);
 

@@ -6,7 +6,7 @@ import java.time.Duration;
 
 /**
  * Parameters of HyParView. Sizes and walk lengths are those of the DSN 2007 paper (section 5.1: 10,000 nodes, active 5,
- * passive 30, ARWL 6, PRWL 3); times are those of the deployment guide. Made by {@link #builder()}.
+ * passive 30, ARWL 6, PRWL 3); times are those of the deployment guide. Created by {@link #builder()}.
  *
  * @param activeSize bound of the active view, 1 to 64
  * @param passiveSize bound of the passive view, 0 to 4,096
@@ -127,7 +127,7 @@ public record HyParViewConfig(
         }
     }
 
-    /** Makes a {@link HyParViewConfig}. For one thread. */
+    /** Builds a {@link HyParViewConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int activeSize = DEFAULT.activeSize;

@@ -1,6 +1,6 @@
 package io.barrel.p2p.membership;
 
-/** A join did not lead to an active peer; the message names the contact and the reason. */
+/** A join did not produce a neighbour; the message names the contact and the reason. */
 public final class JoinException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

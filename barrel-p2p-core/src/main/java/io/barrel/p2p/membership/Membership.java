@@ -2,7 +2,7 @@ package io.barrel.p2p.membership;
 
 import java.util.concurrent.CompletionStage;
 
-/** The overlay as this node sees it. Any thread; no method blocks. */
+/** The overlay as this node sees it. Thread-safe; no method blocks. */
 public interface Membership {
 
     /** The current views. Empty while the node is stopped. */
@@ -12,15 +12,15 @@ public interface Membership {
      * Joins through a contact ({@code name@host:port}, {@code host:port} or {@code dns:name[:port]}), also after a
      * {@link #leave}.
      *
-     * @return completes with the views once the contact is an active peer; fails with {@link JoinException} if it
-     *     cannot be reached, refuses, or does not answer in time
+     * @return completes with the views once the contact is a neighbour; fails with {@link JoinException} if it cannot
+     *     be reached, refuses, or does not answer in time
      * @throws io.barrel.p2p.wire.MalformedInputException if {@code contact} has another form
      */
     CompletionStage<Views> join(String contact);
 
     /**
-     * Leaves the overlay: tells every active peer, which sees a graceful {@code PeerDown}. The node keeps running and
-     * accepts no neighbour until it joins again.
+     * Leaves the cluster gracefully: notifies every neighbour, which sees a graceful {@code PeerDown}. The node keeps
+     * running and accepts no neighbour until it joins again.
      *
      * @return completes when the peers acknowledged or after 500 ms
      */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Views(List<Active> active, List<Passive> passive, int activeSize, int passiveSize) {
 
-    /** Takes copies of the lists. */
+    /** Copies the lists. */
     public Views {
         active = List.copyOf(active);
         passive = List.copyOf(passive);
@@ -35,7 +35,7 @@ public record Views(List<Active> active, List<Passive> passive, int activeSize, 
      * A passive peer.
      *
      * @param peer the peer
-     * @param lastSeen when it was last heard of
+     * @param lastSeen when it was last seen
      * @param failures failed attempts to link to it since it was last linked
      */
     public record Passive(Peer peer, Instant lastSeen, int failures) {}

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Handles messages to an address. Called on an executor of the node, for the messages of one sender one after the other and
- * for several senders at the same time, unless it is {@linkplain #unordered unordered}; it may block.
+ * Handles messages to an address. Called on an executor of the node, and may block. Messages from one sender are
+ * handled one at a time, unless the handler is {@linkplain #unordered unordered}; messages from different senders are
+ * handled concurrently.
  */
 @FunctionalInterface
 public interface MessageHandler {
@@ -25,8 +26,8 @@ public interface MessageHandler {
     CompletionStage<ByteBuffer> onMessage(Message message) throws Exception;
 
     /**
-     * Whether it gets the messages of one sender one after the other. If not, it gets them at the same time and in any order,
-     * as far as {@link MessagingConfig#handlerThreads()} allow. Always the same for a handler.
+     * Whether it gets the messages of one sender one at a time. If not, it gets them concurrently and in any order, as
+     * far as {@link MessagingConfig#handlerThreads()} allow. Always the same for a handler.
      */
     default boolean isOrdered() {
         return true;

@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Messages to one member, whether or not it is a neighbour. A link to it is opened when it is needed. Any thread; no method
- * blocks.
+ * Messages to one member, whether or not it is a neighbour. A link to it is opened when it is needed. Thread-safe; no
+ * method blocks.
  *
- * <p>The messages of one node to one address of another are handled in the order in which they were sent, one at a time,
- * and at most once. They survive the loss of a link, but not the end of either process. A slow handler delays only its own
- * callers. Every future completes, at the latest when its time is up. A {@link MessagingException} says which node, which
- * address and what to do; after {@link MessagingFailure#UNREACHABLE} or {@link MessagingFailure#TIMEOUT} the message may or
- * may not have been handled.
+ * <p>The messages of one node to one address of another are handled in the order in which they were sent, one at a
+ * time, and at most once. They survive the loss of a link, but not the termination of either process. A slow handler
+ * delays only its own callers. Every future completes, at the latest when its timeout expires. A
+ * {@link MessagingException} says which node, which address and what to do; after {@link MessagingFailure#UNREACHABLE}
+ * or {@link MessagingFailure#TIMEOUT} the message may or may not have been handled.
  */
 public interface Messaging {
 
@@ -32,7 +32,7 @@ public interface Messaging {
     String RESERVED_PREFIX = "barrel_p2p:";
 
     /**
-     * Sends a message without a reply.
+     * Sends a one-way message.
      *
      * @param to a member, which may be this node
      * @param address 1 to {@link #MAX_ADDRESS} bytes of UTF-8
@@ -55,8 +55,9 @@ public interface Messaging {
     }
 
     /**
-     * Sends a message and waits for the reply. If the future is cancelled ({@code toCompletableFuture().cancel(true)}), the
-     * other node is told, and does not handle the message if it has not begun.
+     * Sends a message and returns the reply asynchronously. If the future is cancelled
+     * ({@code toCompletableFuture().cancel(true)}), the other node is notified, and does not handle the message if it
+     * has not started.
      *
      * @param to a member, which may be this node
      * @param address 1 to {@link #MAX_ADDRESS} bytes of UTF-8

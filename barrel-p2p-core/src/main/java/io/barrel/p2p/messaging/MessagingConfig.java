@@ -5,12 +5,13 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
- * Parameters of messaging (docs/reference/configuration.md). Made by {@link #builder()}.
+ * Parameters of messaging (docs/reference/configuration.md). Created by {@link #builder()}.
  *
- * @param sendTimeout how long a message without a reply may take to arrive, 100 ms to 10 min
- * @param queueBytes bytes of messages to one address of one node that may wait here, 1 MiB to 1 GiB; requests may wait
- *     beyond it
- * @param queueLength messages to one address of one node that may wait here, or for their replies, 1 to 1,000,000
+ * @param sendTimeout how long a one-way message may take to arrive, 100 ms to 10 min
+ * @param queueBytes bytes of messages to one address of one node that may be queued here, 1 MiB to 1 GiB; requests may
+ *     be queued beyond it
+ * @param queueLength messages to one address of one node that may be queued here or wait for their replies, 1 to
+ *     1,000,000
  * @param handlerThreads handlers that may run, and block, at once, 1 to 10,000
  */
 public record MessagingConfig(Duration sendTimeout, long queueBytes, int queueLength, int handlerThreads) {
@@ -35,7 +36,7 @@ public record MessagingConfig(Duration sendTimeout, long queueBytes, int queueLe
         return new Builder();
     }
 
-    /** Makes a {@link MessagingConfig}. For one thread. */
+    /** Builds a {@link MessagingConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration sendTimeout = DEFAULT.sendTimeout;

@@ -19,7 +19,9 @@ public sealed class MessagingException extends RuntimeException permits RemoteEr
     private final String address;
     private final boolean maybeHandled;
 
-    /** A failure of a message to that node and address; its kind tells whether the message may have been handled. */
+    /**
+     * A failure of a message to that node and address; its kind determines whether the message may have been handled.
+     */
     public MessagingException(MessagingFailure failure, NodeId node, String address, String text) {
         this(failure, node, address, text, failure.leavesOpenWhetherHandled());
     }
@@ -51,8 +53,8 @@ public sealed class MessagingException extends RuntimeException permits RemoteEr
     }
 
     /**
-     * Whether the message may have been handled, in part or completely. If not, it can safely be sent again, or to another
-     * node.
+     * Whether the message may have been handled, in part or completely. If not, it can safely be retried, on the same
+     * or another node.
      */
     public boolean mayHaveBeenHandled() {
         return maybeHandled;

@@ -6,9 +6,9 @@ import java.util.Locale;
 public enum MessagingFailure {
     /** No member has that name. */
     UNKNOWN_NODE,
-    /** The node could not be reached, or ended meanwhile; the message may have been handled. */
+    /** The node could not be reached, or terminated meanwhile; the message may have been handled. */
     UNREACHABLE,
-    /** No reply came in time; the message may have been handled. */
+    /** No reply arrived in time; the message may have been handled. */
     TIMEOUT,
     /** The node did not accept the message, and has not handled it. */
     REJECTED,
@@ -18,12 +18,12 @@ public enum MessagingFailure {
     NO_HANDLER,
     /** The handler failed. */
     REMOTE_ERROR,
-    /** Too many messages already wait on this node to be sent there. */
+    /** Backpressure: too many messages to that node are already queued on this one. */
     OVERLOADED,
-    /** This node stops, or does not run. */
+    /** This node is stopping or not running. */
     STOPPED;
 
-    /** Whether the message may have been handled, as far as the kind of failure tells. */
+    /** Whether the message may have been handled, judging by the kind of failure. */
     boolean leavesOpenWhetherHandled() {
         return this == UNREACHABLE || this == TIMEOUT || this == REMOTE_ERROR || this == STOPPED;
     }

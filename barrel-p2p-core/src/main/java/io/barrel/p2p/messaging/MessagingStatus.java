@@ -9,6 +9,6 @@ package io.barrel.p2p.messaging;
  */
 public record MessagingStatus(int pending, int handling, int handlers) {
 
-    /** The status of a node that does not run. */
+    /** The status of a node that is not running. */
     public static final MessagingStatus NONE = new MessagingStatus(0, 0, 0);
 }

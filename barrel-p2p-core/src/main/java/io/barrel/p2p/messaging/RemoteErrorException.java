@@ -14,7 +14,7 @@ public final class RemoteErrorException extends MessagingException {
     /** The {@link #error} of a handler that cannot read the payload. */
     public static final String PAYLOAD_REFUSED = "payload_refused";
 
-    /** The {@link #error} of handlers that ask each other without an end. */
+    /** The {@link #error} of handlers whose requests to each other form an endless cycle. */
     public static final String ENDLESS = "endless";
 
     private final String error;

@@ -3,8 +3,8 @@ package io.barrel.p2p.path;
 import java.util.Locale;
 
 /**
- * A link was not moved to another port. If there is a link, it goes on as before. The text names the other node and says why, on one
- * line.
+ * A link was not moved to another port. If there is a link, it continues as before. The text names the other node and
+ * says why, on one line.
  */
 public final class MigrationException extends RuntimeException {
 
@@ -27,13 +27,13 @@ public final class MigrationException extends RuntimeException {
     public enum Reason {
         /** This node has no link to the other one, or the link has ended meanwhile. */
         NOT_LINKED,
-        /** Other nodes pass the packets on, over links of their own. */
+        /** Other nodes relay the packets, over links of their own. */
         RELAYED,
         /** The other node has opened the link, and runs a version that does not move links when it is asked. */
         UNSUPPORTED,
         /** The link is being moved already, or there is no port for it: {@link Paths#migrate} has limits. */
         REFUSED,
-        /** The nodes did not hear each other at the new port in time. */
+        /** The nodes did not reach each other at the new port in time. */
         TIMEOUT;
 
         /** The word used in metrics, such as {@code not_linked}. */

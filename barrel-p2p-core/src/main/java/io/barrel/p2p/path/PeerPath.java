@@ -16,16 +16,16 @@ public interface PeerPath {
     /** The node at the other end. */
     NodeId node();
 
-    /** Where its packets come from now, which a NAT may change; empty if other nodes pass them on. */
+    /** Where its packets come from now, which a NAT may change; empty if other nodes relay them. */
     Optional<PeerAddress> address();
 
     /**
-     * The UDP port of this node that its packets leave from: the one it listens at, until the link is {@linkplain Paths#migrate moved}.
-     * 0 if other nodes pass them on, and in a cluster in memory.
+     * The UDP port of this node that its packets leave from: the one it listens at, until the link is {@linkplain
+     * Paths#migrate moved}. 0 if other nodes relay them, and in a cluster in memory.
      */
     int localPort();
 
-    /** The nodes that pass the packets on, in order from this node to the other end; empty if there are none. */
+    /** The nodes that relay the packets, in order from this node to the other end; empty if there are none. */
     List<NodeId> via();
 
     /** When the link was opened. */
@@ -35,18 +35,18 @@ public interface PeerPath {
     Duration roundTrip();
 
     /**
-     * How many bytes may be on their way before the peer has confirmed some: the congestion window. It shrinks when packets
-     * are lost. 0 in a cluster in memory, where nothing limits them.
+     * How many bytes may be in flight before the peer has acknowledged any: the congestion window. It shrinks when
+     * packets are lost. 0 in a cluster in memory, where nothing limits them.
      */
     long window();
 
-    /** The most bytes that a packet may have now, without the headers of IP and UDP; 0 in a cluster in memory. */
+    /** The current maximum size of a packet in bytes, without the headers of IP and UDP; 0 in a cluster in memory. */
     int packetSize();
 
     /** How many packets were sent. */
     long packetsSent();
 
-    /** How many of them were not confirmed in time. Their content was sent again. */
+    /** How many of them were not acknowledged in time. Their content was retransmitted. */
     long packetsLost();
 
     /** How many bytes were sent, without the headers of IP and UDP. */

@@ -1,4 +1,4 @@
-/** How far away the linked nodes are, and how much of what is sent gets through. */
+/** Round-trip times and packet loss of the links to other nodes. */
 @NullMarked
 package io.barrel.p2p.path;
 

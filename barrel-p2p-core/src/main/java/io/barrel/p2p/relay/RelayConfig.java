@@ -5,12 +5,12 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
- * Bounds of relaying (docs/reference/configuration.md). Made by {@link #builder()}.
+ * Bounds of relaying (docs/reference/configuration.md). Created by {@link #builder()}.
  *
  * @param maxInFlight how many requests of other nodes for routes this node handles at once, and how many of its own it
  *     makes; 1 to 65,536
  * @param cacheSweepPeriod how long a route is remembered, and how often a direct connection is tried again, 100 ms to 1 h
- * @param castMaxInFlight messages without a reply on their way to one node over others, 1 to 65,536
+ * @param castMaxInFlight relayed one-way messages in flight to one node, 1 to 65,536
  */
 public record RelayConfig(int maxInFlight, Duration cacheSweepPeriod, int castMaxInFlight) {
 
@@ -35,7 +35,7 @@ public record RelayConfig(int maxInFlight, Duration cacheSweepPeriod, int castMa
         return new Builder();
     }
 
-    /** Makes a {@link RelayConfig}. For one thread. */
+    /** Builds a {@link RelayConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int maxInFlight = DEFAULT.maxInFlight;

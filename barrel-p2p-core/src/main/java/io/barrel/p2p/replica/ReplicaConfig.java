@@ -5,10 +5,10 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
- * Parameters of anti-entropy (docs/reference/configuration.md). Made by {@link #builder()}.
+ * Parameters of anti-entropy (docs/reference/configuration.md). Created by {@link #builder()}.
  *
  * @param antiEntropyPeriod time between two comparisons with a random neighbour, ± 25 %; 1 s to 1 h
- * @param maxClockSkew how far a stamp of another node may be ahead of the clock here; 1 s to 1 h
+ * @param maxClockSkew how far a timestamp of another node may be ahead of the clock here; 1 s to 1 h
  * @param tombstoneRetention how long the tombstone of a removed key or a finished reminder is kept, unless there are too
  *     many; 1 min to 365 days. A node that was down for longer copies maps and reminders afresh
  */
@@ -36,7 +36,7 @@ public record ReplicaConfig(Duration antiEntropyPeriod, Duration maxClockSkew, D
         return new Builder();
     }
 
-    /** Makes a {@link ReplicaConfig}. For one thread. */
+    /** Builds a {@link ReplicaConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration antiEntropyPeriod = DEFAULT.antiEntropyPeriod;

@@ -25,7 +25,7 @@ public record Revocation(
         String issuerKey,
         Effect effect) {
 
-    /** Takes a copy of the list. */
+    /** Copies the list. */
     public Revocation {
         keys = List.copyOf(keys);
     }

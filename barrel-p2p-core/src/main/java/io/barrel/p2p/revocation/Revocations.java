@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Bars nodes from the cluster. A revocation bars a name and the keys known for it. It is signed with this node's identity,
- * sent to every node, and kept without an end. It applies on this node and on each node that lists this node's key in
- * {@code auth.revokers}. To undo it on a node, an operator must pin a key for the name there. Any thread; no method blocks.
+ * Bars nodes from the cluster. A revocation bars a name and the keys known for it. It is signed with this node's
+ * identity, sent to every node, and kept indefinitely. It applies on this node and on each node that lists this node's
+ * key in {@code auth.revokers}. To undo it on a node, an operator must pin a key for the name there. Thread-safe; no
+ * method blocks.
  */
 public interface Revocations {
 
     /** The longest reason, in characters of ASCII. */
     int MAX_REASON = 200;
 
-    /** The most revocations a node holds. */
+    /** The maximum number of revocations that a node holds. */
     int MAX_REVOCATIONS = 4_096;
 
     /**
@@ -24,9 +25,9 @@ public interface Revocations {
      * @param node the node to revoke; it need not be a member, or known at all
      * @param reason the reason, for operators; in any language, up to {@link #MAX_REASON} characters of ASCII or a quarter
      *     of that of any others
-     * @return completes with the revocation once it is on disk here. Fails with {@link java.io.UncheckedIOException} if it
-     *     could not be written; it is then sent to others and in force here, but only until this node stops. Fails with
-     *     {@link IllegalStateException} if this node does not run or holds {@link #MAX_REVOCATIONS}
+     * @return completes with the revocation once it is on disk here. Fails with {@link java.io.UncheckedIOException} if
+     *     it could not be written; it is then sent to others and in force here, but only until this node stops. Fails
+     *     with {@link IllegalStateException} if this node is not running or holds {@link #MAX_REVOCATIONS}
      * @throws IllegalArgumentException if the node is this one, or the reason exceeds its bounds
      */
     CompletionStage<Revocation> revoke(NodeId node, String reason);

@@ -11,11 +11,11 @@ import java.util.stream.Collectors;
 public enum MemberStatus {
     /** It is a member and can be reached. */
     ALIVE(0),
-    /** A node could not reach it, and no node has objected yet. */
+    /** A node could not reach it, and no node has refuted that yet. */
     SUSPECT(1),
     /** It is marked dead. It may come back. */
     DEAD(2),
-    /** It said that it leaves. */
+    /** It has left gracefully. */
     LEFT(3);
 
     private static final Map<Integer, MemberStatus> BY_RANK =

@@ -4,7 +4,10 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** The members of the cluster, and which of them are alive. Any thread; no method blocks. Member events tell of changes. */
+/**
+ * The member list: the members of the cluster, and which of them are alive. Thread-safe; no method blocks. Member
+ * events report changes.
+ */
 public interface Roster {
 
     /** All known members, this node included, by name; without those that have been gone for longer than the retention. */

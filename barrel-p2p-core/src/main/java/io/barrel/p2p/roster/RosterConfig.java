@@ -5,12 +5,12 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import java.time.Duration;
 
 /**
- * Parameters of the roster (docs/reference/configuration.md). Made by {@link #builder()}.
+ * Parameters of the member list (docs/reference/configuration.md). Created by {@link #builder()}.
  *
  * @param suspicionTimeout how long a suspicion with one accuser stays open, 100 ms to 5 min
  * @param suspicionMin how long one with three or more accusers stays open, at most {@code suspicionTimeout}
  * @param probePeriod time between two probes of a random member without a link, 1 s to 1 h
- * @param deadRetention how long a member that is dead or left stays in the roster, 1 min to 30 days
+ * @param deadRetention how long a member that is dead or left stays in the member list, 1 min to 30 days
  */
 public record RosterConfig(
         Duration suspicionTimeout, Duration suspicionMin, Duration probePeriod, Duration deadRetention) {
@@ -36,7 +36,7 @@ public record RosterConfig(
         return new Builder();
     }
 
-    /** Makes a {@link RosterConfig}. For one thread. */
+    /** Builds a {@link RosterConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration suspicionTimeout = DEFAULT.suspicionTimeout;

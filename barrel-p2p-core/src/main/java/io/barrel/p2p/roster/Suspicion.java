@@ -40,9 +40,9 @@ public record Suspicion(
     public enum Outcome {
         /** It is not decided yet. */
         OPEN,
-        /** The member refuted it, or a node that hears the member vouched for it. */
+        /** The member refuted it, or a node that can reach the member vouched for it. */
         REFUTED,
-        /** No node objected in time: the member is marked dead. */
+        /** No node refuted it in time: the member is marked dead. */
         CONFIRMED,
         /** The member left, or came back with a newer incarnation, before it was decided. */
         OVERTAKEN

@@ -2,13 +2,13 @@ package io.barrel.p2p.schedule;
 
 /** What a reminder was doing when it was cancelled, as far as this node knew. */
 public enum Cancelled {
-    /** It was waiting. Only if it was due at that very moment, it may still come this once. */
+    /** It was waiting. If it was due at that very moment, it may still fire this once. */
     WAITING,
-    /** A handler was at work, and goes on. It does not come again, even if the handler fails. */
+    /** A handler was running, and continues. The reminder does not fire again, even if the handler fails. */
     RUNNING,
     /**
-     * This node knew none with that name, or it had come for the last time. One that another node has scheduled a
-     * moment ago is cancelled all the same.
+     * This node knew none with that name, or it had fired for the last time. One that another node has scheduled a
+     * moment ago is still cancelled.
      */
     NOT_FOUND,
 

@@ -14,13 +14,13 @@ public final class JobOperationException extends RuntimeException {
     public enum Reason {
         /** The cluster has no job of that name. */
         UNKNOWN_JOB("the cluster has no such job"),
-        /** This node may not have the present state. */
+        /** This node may not have the current state. */
         NOT_SYNCHRONIZED("this node is not synchronized; ask another node, or try again later"),
         /** No node has the job. */
         NO_NODE("no node has the job"),
-        /** A run is under way. */
+        /** A run is in progress. */
         RUNNING("it is running at the moment"),
-        /** No run is under way. */
+        /** No run is in progress. */
         NOT_RUNNING("it is not running at the moment"),
         /** A node of the release e3651f1 would ignore the operation. */
         EARLIER_RELEASE("a node of the release e3651f1 would ignore that; update or stop that node first");

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The options of a job. Immutable; made by {@link #builder()}. */
+/** The options of a job. Immutable; created by {@link #builder()}. */
 public final class JobOptions {
 
     // Before DEFAULT, which is checked against it.
@@ -47,17 +47,17 @@ public final class JobOptions {
         return missed;
     }
 
-    /** How long after its time an occurrence may still begin; null for any time. */
+    /** How long after its time an occurrence may still start; null for no limit. */
     public @Nullable Duration notLaterThan() {
         return notLaterThan;
     }
 
-    /** How often an occurrence is tried before it is given up. */
+    /** The maximum number of attempts for an occurrence. */
     public int attempts() {
         return attempts;
     }
 
-    /** How long an attempt may take before it is interrupted and counts as failed; null for any time. */
+    /** How long an attempt may take before it is interrupted and counts as failed; null for no limit. */
     public @Nullable Duration timeout() {
         return timeout;
     }
@@ -72,7 +72,7 @@ public final class JobOptions {
         return timeout == null ? 0 : timeout.toMillis();
     }
 
-    /** How long after its start a node begins no run of the job. */
+    /** How long a node waits after its start before it runs the job. */
     public Duration initialDelay() {
         return initialDelay;
     }
@@ -106,7 +106,7 @@ public final class JobOptions {
                 + (guarantee == Guarantee.BEST_EFFORT ? "" : ", guarantee: " + guarantee);
     }
 
-    /** Makes {@link JobOptions}. For one thread. */
+    /** Builds {@link JobOptions}. Not thread-safe. */
     public static final class Builder {
 
         private Missed missed = Missed.ONCE;
@@ -132,7 +132,8 @@ public final class JobOptions {
 
         /**
          * Sets {@link JobOptions#attempts}, 1 to {@value #MAX_ATTEMPTS}; 10 if not set. The second attempt follows
-         * after 1 s. The pause doubles with each further one, up to 10 min, and up to the time between two ticks unless missed ticks are {@link Missed#ALL} run.
+         * after 1 s. The backoff doubles with each further one, up to 10 min, and up to the time between two ticks
+         * unless missed ticks are {@link Missed#ALL} run.
          */
         public Builder attempts(int attempts) {
             this.attempts = attempts;
@@ -140,8 +141,9 @@ public final class JobOptions {
         }
 
         /**
-         * Sets {@link JobOptions#timeout}, 1 s to 3,650 days; none if null or not set. A run that has not ended 10 s after
-         * the interrupt is abandoned: other nodes go on with the job beside it. Each node applies its own value.
+         * Sets {@link JobOptions#timeout}, 1 s to 3,650 days; none if null or not set. A run that has not ended 10 s
+         * after the interrupt is abandoned: other nodes may run the job concurrently with it. Each node applies its own
+         * value.
          */
         public Builder timeout(@Nullable Duration timeout) {
             this.timeout = timeout;
@@ -159,9 +161,10 @@ public final class JobOptions {
         }
 
         /**
-         * Sets {@link JobOptions#guarantee}; {@link Guarantee#BEST_EFFORT} if not set. With {@link Guarantee#EXCLUSIVE}, a node
-         * runs the job only while it has its lease, and interrupts the run if that ends. A run that was abandoned keeps the
-         * lease, so other nodes wait for it. Each node applies its own value.
+         * Sets {@link JobOptions#guarantee}; {@link Guarantee#BEST_EFFORT} if not set. With
+         * {@link Guarantee#EXCLUSIVE}, a node runs the job only while it holds the job's lease, and interrupts the run
+         * if that ends. A run that was abandoned keeps the lease, so other nodes wait for it. Each node applies its own
+         * value.
          */
         public Builder guarantee(Guarantee guarantee) {
             this.guarantee = guarantee;

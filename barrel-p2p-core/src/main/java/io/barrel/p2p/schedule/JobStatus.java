@@ -55,8 +55,8 @@ public final class JobStatus {
     }
 
     /**
-     * Whether a run takes longer than its timeout, or without one, than the time from its tick to the next (at least 5 s; a
-     * minute if no tick follows). On the node where it is, also whether a run ignores its interrupt.
+     * Whether a run takes longer than its timeout, or without one, than the time from its tick to the next (at least 5
+     * s; a minute if no tick follows). On the node of the run, also whether a run ignores its interrupt.
      */
     public boolean isOverrunning() {
         return overrunning;
@@ -84,7 +84,7 @@ public final class JobStatus {
         return state.control().off() && nodes.isEmpty();
     }
 
-    /** The node on which the job runs at the moment; empty if it does not run. */
+    /** The node on which the job runs at the moment; empty if it is not running. */
     public Optional<NodeId> runningAt() {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
     }
@@ -99,7 +99,7 @@ public final class JobStatus {
         return next == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
     }
 
-    /** How many attempts the present occurrence has had, including one that is running; 0 if none has begun. */
+    /** How many attempts the current occurrence has had, including one that is running; 0 if none has begun. */
     public int attempts() {
         return state.occurrence().attempt();
     }
@@ -115,15 +115,15 @@ public final class JobStatus {
     }
 
     /**
-     * The last 20 runs that ended, the latest first. Each attempt is one, also if its node died; runs that were
-     * interrupted because their node stopped are left out. Long errors are cut. After a split, the runs of one side are
-     * missing.
+     * The last 20 runs that ended, the latest first. Each attempt counts as a run, even if its node died; runs that
+     * were interrupted because their node stopped are left out. Long errors are truncated. After a network partition,
+     * the runs of one side are missing.
      */
     public List<JobRun> lastRuns() {
         return ScheduleCodec.runs(runs).stream().map(run -> run.named(name)).toList();
     }
 
-    /** How many ticks were left out since the cluster has known the job. */
+    /** How many ticks were skipped since the cluster has known the job. */
     public long missed() {
         return state.totalMissed();
     }

@@ -3,8 +3,8 @@ package io.barrel.p2p.schedule;
 import io.barrel.p2p.internal.base.InternalApi;
 
 /**
- * A reminder is on the disk of this node and on its way to the others, but none of them has confirmed that it is on its
- * disk, too. The reminder holds; scheduling it again asks them again.
+ * A reminder is on the disk of this node and is being replicated, but no other node has acknowledged a copy on its own
+ * disk. The reminder stays scheduled; scheduling it again asks them again.
  */
 public final class NotCopiedException extends RuntimeException {
 

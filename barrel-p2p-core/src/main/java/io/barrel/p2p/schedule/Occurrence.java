@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One time at which a job is to run, or a reminder to come. Immutable. */
+/** One time at which a job is to run, or a reminder to fire. Immutable. */
 public final class Occurrence {
 
     private final @Nullable String topic;
@@ -67,7 +67,7 @@ public final class Occurrence {
     /**
      * Identifies this occurrence. Each attempt has the same id, on every node, and no other occurrence has it. At most
      * 200 bytes; for reminders, which have their topic in it, at most 400. If an effect must happen only once, use the
-     * id as a unique key where the effect is stored.
+     * id as an idempotency key: a unique key where the effect is stored.
      */
     public String id() {
         return (topic == null ? "" : topic + "/") + job + "@" + scheduledFor;
@@ -88,12 +88,12 @@ public final class Occurrence {
         return attempt;
     }
 
-    /** How many occurrences were left out between the last one that ran and this one. */
+    /** How many occurrences were skipped between the last one that ran and this one. */
     public int missed() {
         return missed;
     }
 
-    /** What was given to {@link Reminder#payload}, in a buffer that cannot be written; empty for jobs. */
+    /** What was given to {@link Reminder#payload}, in a read-only buffer; empty for jobs. */
     public ByteBuffer payload() {
         return payload.asReadOnlyByteBuffer();
     }

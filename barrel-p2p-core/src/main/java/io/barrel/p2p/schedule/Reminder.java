@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When something is to happen, and what it is about. Immutable: each option returns another object.
+ * When a reminder fires, and with which payload. Immutable: each option returns a new object.
  *
  * <pre>{@code
  * Reminder.in(Duration.ofDays(14)).payload(bytes).notLaterThan(Duration.ofHours(6))
@@ -52,7 +52,7 @@ public final class Reminder {
     }
 
     /**
-     * Comes once, at that time. At once if the time has passed.
+     * Fires once, at that time; immediately if the time has passed.
      *
      * @throws IllegalArgumentException unless the time is after the beginning of 1970 and before 2100
      */
@@ -65,7 +65,7 @@ public final class Reminder {
     }
 
     /**
-     * Comes once, after that time.
+     * Fires once, after that delay.
      *
      * @param delay 0 to 36,500 days
      * @throws IllegalArgumentException if the delay is out of bounds
@@ -77,13 +77,13 @@ public final class Reminder {
         return new Reminder(null, delay, null, JobOptions.DEFAULT, ByteString.EMPTY, false);
     }
 
-    /** Comes at regular intervals until it is cancelled; see {@link Recurrence#every}. */
+    /** Fires at regular intervals until it is cancelled; see {@link Recurrence#every}. */
     public static Reminder every(Duration interval) {
         return every(Recurrence.every(interval));
     }
 
     /**
-     * Comes at all times of a recurrence until it is cancelled. All nodes that handle the topic must know that kind of
+     * Fires at all times of a recurrence until it is cancelled. All nodes that handle the topic must know that kind of
      * recurrence; see {@link Reminders#recurrences}.
      */
     public static Reminder every(Recurrence recurrence) {
@@ -91,7 +91,7 @@ public final class Reminder {
     }
 
     /**
-     * What the handler gets; nothing if not set.
+     * The payload for the handler; empty if not set.
      *
      * @param bytes at most {@value #MAX_PAYLOAD} bytes, which are copied
      * @throws IllegalArgumentException if there are more
@@ -110,7 +110,7 @@ public final class Reminder {
     }
 
     /**
-     * How long after its time it may still come, 1 s to 3,650 days; no limit if not set.
+     * How long after its time it may still fire, 1 s to 3,650 days; no limit if not set.
      *
      * @throws IllegalArgumentException if the time is out of bounds
      */
@@ -119,8 +119,7 @@ public final class Reminder {
     }
 
     /**
-     * How often it comes if its handler fails, before it is given up; 10 if not set. See
-     * {@link JobOptions.Builder#attempts}.
+     * The maximum number of attempts if its handler fails; 10 if not set. See {@link JobOptions.Builder#attempts}.
      *
      * @throws IllegalArgumentException if the number is out of bounds
      */
@@ -139,7 +138,7 @@ public final class Reminder {
     }
 
     /**
-     * Has {@link Reminders#schedule} complete only when the reminder is on the disk of another node, too, so that it
+     * Makes {@link Reminders#schedule} complete only when the reminder is on the disk of another node, too, so that it
      * survives the loss of this one. Takes a round trip and a write to disk there.
      */
     public Reminder onTwoNodes() {
@@ -156,25 +155,25 @@ public final class Reminder {
     }
 
     /**
-     * When it comes for the first time if it is scheduled at that time.
+     * When it fires for the first time if it is scheduled at that time.
      *
-     * @throws IllegalArgumentException if its recurrence has no time from then on
+     * @throws IllegalArgumentException if its recurrence has no occurrence after that time
      */
     public Instant first(Instant now) {
         return Instant.ofEpochMilli(first(now.toEpochMilli()));
     }
 
-    /** How it repeats; empty if it comes once. */
+    /** How it repeats; empty if it fires once. */
     public Optional<Recurrence> recurrence() {
         return Optional.ofNullable(recurrence);
     }
 
-    /** What happens if it cannot come in time, or its handler fails. */
+    /** What happens if it cannot fire in time, or its handler fails. */
     public JobOptions options() {
         return options;
     }
 
-    /** What its handler gets; read-only. */
+    /** The payload for its handler; read-only. */
     public ByteBuffer payload() {
         return payload.asReadOnlyByteBuffer();
     }

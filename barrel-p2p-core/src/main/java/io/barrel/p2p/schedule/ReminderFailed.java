@@ -5,8 +5,8 @@ import io.barrel.p2p.wire.NodeId;
 import java.time.Instant;
 
 /**
- * A reminder was given up because every attempt failed. It is kept until somebody has it come again or cancels it. Every
- * node publishes this event. Events may be dropped; {@link Reminders#find} shows the same.
+ * A reminder was given up because every attempt failed. It is kept until it is fired again or cancelled. Every node
+ * publishes this event. Events may be dropped; {@link Reminders#find} shows the same.
  *
  * @param topic the topic of the reminder
  * @param name its name

@@ -42,55 +42,55 @@ public final class ReminderStatus {
         return name;
     }
 
-    /** The text of its recurrence, such as {@code every:PT15M}; empty if it comes once. */
+    /** The text of its recurrence, such as {@code every:PT15M}; empty if it fires once. */
     public Optional<String> recurrence() {
         String text = state.declaration().recurrence();
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    /** What its handler gets; read-only. Nothing if it does not come again, unless it was given up. */
+    /** The payload for its handler; read-only. Empty if it does not fire again, unless it was given up. */
     public ByteBuffer payload() {
         return state.declaration().payload().asReadOnlyByteBuffer();
     }
 
-    /** When it comes next, which may have passed if no node can handle it; empty if it does not come again. */
+    /** When it fires next, which may have passed if no node can handle it; empty if it does not fire again. */
     public Optional<Instant> next() {
         long next = state.next();
         return next == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
     }
 
-    /** Whether it should have come more than a minute ago: no node handles its topic, or all are busy. */
+    /** Whether it should have fired more than a minute ago: no node handles its topic, or all are busy. */
     public boolean isOverdue() {
         return overdue;
     }
 
     /**
-     * Whether its handler takes longer than its timeout, or without one, than the time to its next occurrence (at least 5
-     * s; a minute if it comes once).
+     * Whether its handler takes longer than its timeout, or without one, than the time to its next occurrence (at least
+     * 5 s; a minute if it fires once).
      */
     public boolean isOverrunning() {
         return overrunning;
     }
 
-    /** The node whose handler is at work; empty if none is. */
+    /** The node whose handler is running; empty if none is. */
     public Optional<NodeId> runningAt() {
         return Optional.ofNullable(state.runner()).map(RunOwner::node);
     }
 
-    /** How many attempts the present occurrence has had, including one that is under way; 0 if none has begun. */
+    /** How many attempts the current occurrence has had, including one that is running; 0 if none has begun. */
     public int attempts() {
         return state.occurrence().attempt();
     }
 
     /**
-     * Whether it was given up and does not come again. It is kept until {@link Reminders#comeNow} or
-     * {@link Reminders#cancel}. Other reminders that do not come again are forgotten after 10 minutes.
+     * Whether it was given up and does not fire again. It is kept until {@link Reminders#comeNow} or
+     * {@link Reminders#cancel}. Other reminders that do not fire again are forgotten after 10 minutes.
      */
     public boolean isFailed() {
         return state.isFailed();
     }
 
-    /** The last time that it came, whether its handler succeeded or failed; empty if none is known. */
+    /** The last time that it fired, whether its handler succeeded or failed; empty if none is known. */
     public Optional<JobRun> lastRun() {
         return Optional.ofNullable(state.last()).map(run -> run.named(name));
     }
@@ -100,7 +100,7 @@ public final class ReminderStatus {
         return Optional.ofNullable(state.failure()).map(run -> run.named(name));
     }
 
-    /** How many times it did not come because it would have been too late. */
+    /** How many times it did not fire because it would have been too late. */
     public long missed() {
         return state.totalMissed();
     }

@@ -10,11 +10,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * What is to happen later, on one of the nodes that can do it. Reminders outlive all nodes. Any thread.
+ * Durable timers with a payload, each fired on one of the nodes that handle its topic. Reminders survive a restart of
+ * all nodes. Thread-safe.
  *
- * <p>Each has a topic, which says who handles it, and a name that is unique in its topic. Normally it comes once, on one
- * node. If that node dies, or the handler fails, it comes again, with the same {@link Occurrence#id}. In a split network
- * it comes on each side that has a handler.
+ * <p>Each has a topic, which selects its handler, and a name that is unique in its topic. Delivery is at-least-once,
+ * unless its options allow it to be skipped. Normally a reminder fires once, on one node. If that node dies, or the
+ * handler fails, it fires again, with the same {@link Occurrence#id}. During a network partition it fires on each side
+ * that has a handler.
  */
 public interface Reminders {
 
@@ -24,47 +26,48 @@ public interface Reminders {
     /** The maximum length of the name of a reminder, in bytes of UTF-8. */
     int MAX_NAME = 250;
 
-    /** The largest number of reminders in a cluster that are to come or have failed. */
+    /** The largest number of reminders in a cluster that are scheduled or have failed. */
     int MAX_REMINDERS = 100_000;
 
     /** The largest number of topics in a cluster. What differs from reminder to reminder belongs in the name. */
     int MAX_TOPICS = 1_000;
 
     /**
-     * Sets a reminder, or replaces the one with that topic and name. Repeating the call does no harm. A handler that is
-     * at work goes on. A reminder that repeats with the same recurrence as before keeps its progress, including a time that
-     * it has missed; cancel it first to begin anew.
+     * Schedules a reminder, or replaces the one with that topic and name. The call is idempotent. A running handler
+     * continues. A reminder that repeats with the same recurrence as before keeps its progress, including a time that
+     * it has missed; cancel it first to start over.
      *
      * @param topic 1 to {@value #MAX_TOPIC} bytes without control characters
      * @param name 1 to {@value #MAX_NAME} bytes without control characters
-     * @return completes when it is on the disk of this node, and on its way to the others. Fails with
+     * @return completes when it is on the disk of this node, and is being replicated. Fails with
      *     {@link RemindersFullException} if there are too many; with {@link io.barrel.p2p.store.StoreException} if it
-     *     cannot be written to disk now, but holds all the same; with {@link NotCopiedException} if it was to be on
-     *     {@linkplain Reminder#onTwoNodes two nodes} and is on one; with {@link IllegalStateException} if this node does not
-     *     run, or could not take it
+     *     cannot be written to disk now, although it stays scheduled; with {@link NotCopiedException} if it was to be
+     *     on {@linkplain Reminder#onTwoNodes two nodes} and is on one; with {@link IllegalStateException} if this node
+     *     is not running, or could not accept it
      * @throws IllegalArgumentException if the topic, the name or the recurrence is not valid
      */
     CompletionStage<Void> schedule(String topic, String name, Reminder reminder);
 
     /**
-     * Removes a reminder. It does not come any more, whatever the node that looks after it writes at the same time,
-     * and even if this node has not received it yet. A node that does not know the reminder and is not
-     * {@linkplain io.barrel.p2p.store.Synchronization synchronized} waits up to 3 s for that first.
+     * Removes a reminder. It no longer fires, whatever the responsible node writes concurrently, and even if this node
+     * has not received it yet. A node that does not know the reminder and is not {@linkplain
+     * io.barrel.p2p.store.Synchronization synchronized} waits up to 3 s for that first.
      *
-     * @return completes when that is on the disk of this node, and on its way to the others; fails as {@link #schedule}
+     * @return completes when that is on the disk of this node, and is being replicated; fails as {@link #schedule}
      */
     CompletionStage<Cancelled> cancel(String topic, String name);
 
     /**
-     * Has a reminder come at once. One that was given up comes again; of one that repeats, the next time stays as it is.
+     * Fires a reminder immediately. One that was given up fires again; a repeating one keeps its next time.
      *
-     * @return completes with false if there is none to come, or its handler is at work; fails as {@link #schedule},
-     *     and with {@link IllegalStateException} if this node does not know it and is not synchronized within 3 s
+     * @return completes with false if no such reminder is scheduled, or its handler is running; fails as
+     *     {@link #schedule}, and with {@link IllegalStateException} if this node does not know it and is not
+     *     synchronized within 3 s
      */
     CompletionStage<Boolean> comeNow(String topic, String name);
 
     /**
-     * Interrupts the handler of a reminder, on whichever node it is at work. The attempt counts as failed.
+     * Interrupts the handler of a reminder, on whichever node it is running. The attempt counts as failed.
      *
      * @return completes and fails as {@link Schedules#interrupt}
      */
@@ -81,7 +84,9 @@ public interface Reminders {
     /** The reminders of a topic, ordered by name. */
     List<ReminderStatus> list(String topic);
 
-    /** How many reminders a topic has, who handles them, and how that went; for a topic without any, too. */
+    /**
+     * How many reminders a topic has, which nodes handle them, and the last runs; also for a topic without reminders.
+     */
     TopicStatus status(String topic);
 
     /** The topics that have reminders, and those that this node handles, in order. */
@@ -92,11 +97,11 @@ public interface Reminders {
 
     /**
      * Handles the reminders of a topic on this node, from now on or when it starts. All nodes that handle a topic share
-     * its reminders. Several may come at once.
+     * its reminders. Several may fire concurrently.
      *
-     * @param handler called with each reminder, which has its {@linkplain Occurrence#payload payload}; if it throws, the
-     *     reminder comes again later
-     * @return stops it; handlers at work go on
+     * @param handler called with each reminder, which has its {@linkplain Occurrence#payload payload}; if it throws,
+     *     the reminder is retried with backoff
+     * @return a subscription that stops the handling when closed; running handlers continue
      * @throws IllegalArgumentException if the topic is not valid, or this node handles it already
      */
     Subscription handle(String topic, Job handler);

@@ -3,8 +3,8 @@ package io.barrel.p2p.schedule;
 import io.barrel.p2p.event.NodeEvent;
 
 /**
- * No node handles a topic that has reminders to come, so they wait. Every node publishes this event within two minutes.
- * Events may be dropped; {@link Reminders#status} shows the same.
+ * No node handles a topic that has scheduled reminders, so they wait. Every node publishes this event within two
+ * minutes. Events may be dropped; {@link Reminders#status} shows the same.
  *
  * @param topic the topic
  */

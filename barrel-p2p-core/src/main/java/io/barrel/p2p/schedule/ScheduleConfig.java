@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.replica.PartConfig;
 import java.time.Duration;
 
-/** Parameters of the jobs of a node. Immutable; made by {@link #builder()}. */
+/** Parameters of the jobs of a node. Immutable; created by {@link #builder()}. */
 public final class ScheduleConfig implements PartConfig {
 
     /** The defaults. */
@@ -29,13 +29,13 @@ public final class ScheduleConfig implements PartConfig {
     }
 
     /**
-     * How long a node that retires waits for runs under way. Then it interrupts them, and other nodes run them again.
+     * How long a node that retires waits for runs in progress. Then it interrupts them, and other nodes run them again.
      */
     public Duration stopTimeout() {
         return stopTimeout;
     }
 
-    /** Makes a {@link ScheduleConfig}. For one thread. */
+    /** Builds a {@link ScheduleConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int threads = 8;

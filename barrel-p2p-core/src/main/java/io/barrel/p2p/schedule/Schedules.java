@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Runs jobs at their times, each time on one of the nodes that have the job. Any thread.
+ * Runs scheduled jobs, each time on one of the nodes that have the job. Thread-safe.
  *
  * <p>Normally each occurrence runs once. If its node dies during the run, another node runs it again, with the same
- * {@link Occurrence#id}. In a split network it runs on each side. Every node keeps the
- * state of all jobs on disk. So after all nodes have stopped, each job continues from the tick it had reached.
+ * {@link Occurrence#id}. During a network partition it runs on each side. Every node keeps the state of all jobs on
+ * disk. So after all nodes have stopped, each job continues from the tick it had reached.
  */
 public interface Schedules {
 
@@ -26,7 +26,7 @@ public interface Schedules {
     /**
      * Schedules a job, to run on this node or another one that has it. May be called before the node starts. The
      * recurrence and the options of a job should be the same on all nodes. If they differ, those of the node that was
-     * started last count, and nodes with others do not run the job. Only the timeout, the initial delay and the
+     * started last apply, and nodes with others do not run the job. Only the timeout, the initial delay and the
      * guarantee may differ.
      *
      * @param name 1 to {@value #MAX_NAME} bytes without control characters
@@ -40,11 +40,11 @@ public interface Schedules {
     List<JobStatus> jobs();
 
     /**
-     * Says that a job is turned off on this node on purpose. Once it is turned off on all nodes that had it, it does not
-     * count as unattended, and when it is scheduled again it does not make up for the time between. Has no effect while
-     * this node has a job of that name. May be called before the node starts.
+     * Declares that a job is turned off on this node on purpose. Once it is turned off on all nodes that had it, it
+     * does not count as unattended, and when it is scheduled again it does not catch up on the ticks in between. Has no
+     * effect while this node has a job of that name. May be called before the node starts.
      *
-     * @return takes that back when it is closed
+     * @return a handle that undoes this when closed
      * @throws IllegalArgumentException if the name is not valid, or {@value #MAX_JOBS} jobs are turned off
      */
     default ScheduledJob turnOff(String name) {
@@ -56,10 +56,10 @@ public interface Schedules {
      * from the end of this run. If an attempt is pending, that one begins now;
      * if a tick is due within a second, that tick is the run. Any node may be asked.
      *
-     * @return completes when the request is on the disk of this node and on its way to the others, not when the job has
-     *     run. Fails with {@link JobOperationException} if the job is unknown, running or without nodes, or this node is not
-     *     synchronized; with {@link io.barrel.p2p.store.StoreException} if it cannot be written to disk now, but holds all
-     *     the same; with {@link IllegalStateException} if this node does not run
+     * @return completes when the request is on the disk of this node and is being replicated, not when the job has run.
+     *     Fails with {@link JobOperationException} if the job is unknown, running or without nodes, or this node is not
+     *     synchronized; with {@link io.barrel.p2p.store.StoreException} if it cannot be written to disk now, although
+     *     it takes effect; with {@link IllegalStateException} if this node is not running
      */
     default CompletionStage<Void> runNow(String name) {
         throw new UnsupportedOperationException("runNow");
@@ -76,8 +76,8 @@ public interface Schedules {
     }
 
     /**
-     * Keeps all nodes from beginning runs and further attempts of a job until {@link #resume}, also after restarts. A run
-     * that is under way continues. Idempotent.
+     * Prevents all nodes from starting runs and retries of a job until {@link #resume}, also after restarts. A run in
+     * progress continues. Idempotent.
      *
      * @return completes and fails as {@link #runNow}; refused while a node of e3651f1 has the job
      */
@@ -86,8 +86,8 @@ public interface Schedules {
     }
 
     /**
-     * Lets a paused job go on with a pending attempt, if any, and its next tick from now on. The ticks in between are
-     * neither made up for nor counted as missed. Idempotent.
+     * Resumes a paused job with a pending attempt, if any, and its next tick from now on. The ticks in between are
+     * neither caught up on nor counted as missed. Idempotent.
      *
      * @return completes and fails as {@link #runNow}
      */

@@ -64,12 +64,12 @@ public final class TopicStatus {
         return nodes;
     }
 
-    /** How many reminders are to come, without those that are overdue. */
+    /** How many reminders are scheduled, without those that are overdue. */
     public long waiting() {
         return count(ReminderCondition.WAITING);
     }
 
-    /** How many should have come more than a minute ago: no node handles them, or all are busy. */
+    /** How many should have fired more than a minute ago: no node handles them, or all are busy. */
     public long overdue() {
         return count(ReminderCondition.OVERDUE);
     }
@@ -79,7 +79,10 @@ public final class TopicStatus {
         return count(ReminderCondition.FAILED);
     }
 
-    /** How many of those that are to come have a handler at work that {@linkplain ReminderStatus#isOverrunning takes too long}. */
+    /**
+     * How many scheduled reminders have a running handler that {@linkplain ReminderStatus#isOverrunning takes too
+     * long}.
+     */
     public long overrunning() {
         return overrunning;
     }
@@ -88,7 +91,7 @@ public final class TopicStatus {
         return counts.getOrDefault(condition, 0L);
     }
 
-    /** When the next one comes, which has passed if one is overdue; empty if none is to come. */
+    /** When the next one fires, which has passed if one is overdue; empty if none is scheduled. */
     public Optional<Instant> next() {
         return next == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(next));
     }

@@ -3,8 +3,8 @@ package io.barrel.p2p.scope;
 import java.util.Locale;
 
 /**
- * Another application uses a name that this one uses too, and neither has a {@link Scope}. So the two have one job,
- * election, group of shards or lock between them. Immutable.
+ * Another application uses a name that this one uses too, and neither has a {@link Scope}. So the two share one job,
+ * election, shard group or lock. Immutable.
  *
  * @param kind what has that name
  * @param name the name, as the application gave it
@@ -12,13 +12,13 @@ import java.util.Locale;
  */
 public record NameConflict(Kind kind, String name, String application) {
 
-    /** What a name is the name of. */
+    /** The kind of thing that has the name. */
     public enum Kind {
         /** A scheduled job. */
         JOB,
         /** A leader election. */
         ELECTION,
-        /** A group of shards. */
+        /** A shard group. */
         SHARDS,
         /** A lock of ShedLock. */
         LOCK;

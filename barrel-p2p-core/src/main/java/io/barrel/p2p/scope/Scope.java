@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom the names of a node's jobs, elections, shards, locks and caches belong to. Nodes with the same scope share these
- * names, and nodes with different scopes do not. Without a scope they are cluster-wide. Maps, reminder topics, services
- * and broadcasts always are. Pass it to {@code BarrelP2pConfig.Builder.with}. Immutable.
+ * The namespace of a node's jobs, elections, shards, locks and caches. Nodes with the same scope share these names, and
+ * nodes with different scopes do not. Without a scope they are cluster-wide. Maps, reminder topics, services and
+ * broadcasts are always cluster-wide. Pass it to {@code BarrelP2pConfig.Builder.with}. Immutable.
  */
 public final class Scope implements PartConfig {
 

@@ -6,10 +6,9 @@ package io.barrel.p2p.security;
  * refusal closes the connection, and the peer gets the reason {@code rejected}. A policy is not asked again about
  * existing links.
  *
- * <p>Called on threads that the node keeps for policies, for several peers at once: a policy must be safe for use by
- * any thread. It may block, but all policies together have half of {@code auth.handshake-timeout} to answer about one
- * peer; then the peer is refused and the thread interrupted. While too many peers wait for an answer, further ones are
- * refused.
+ * <p>Called on threads that the node keeps for policies, for several peers at once: a policy must be thread-safe. It
+ * may block, but all policies together have half of {@code auth.handshake-timeout} to answer about one peer; then the
+ * peer is refused and the thread interrupted. While too many peers wait for an answer, further ones are refused.
  */
 @FunctionalInterface
 public interface AdmissionPolicy {

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param enabled whether peers prove an Ed25519 identity; both ends must agree
  * @param trustMode what happens to a peer without a pin
- * @param handshakeTimeout budget of one whole handshake
+ * @param handshakeTimeout timeout of the whole handshake
  * @param timestampWindow how far a peer's wall clock may be off
  * @param cookieOnlyNodes patterns of peers that are let in by the cookie alone; {@code *} may stand for a side of the name
- * @param maxPins the most pins the trust store takes
+ * @param maxPins the maximum number of pins in the trust store
  * @param revokers fingerprints of the keys whose revocations count on this node
  * @param cookie the shared secret of the cluster
- * @param keySuccession what happens to a peer whose key provably followed from the pinned one
+ * @param keySuccession what happens to a peer whose key provably succeeds the pinned one
  * @param previousCookies secrets that {@code cookie} replaces, for as long as some nodes still have one of them; a peer
  *     may prove any of them. At most {@link #MAX_PREVIOUS_COOKIES}
  */
@@ -38,7 +38,10 @@ public record AuthConfig(
         KeySuccession keySuccession,
         List<Cookie> previousCookies) {
 
-    /** The most previous cookies. Each may cost another dial, and every peer that knows one of them is let in. */
+    /**
+     * The maximum number of previous cookies. Each may cost another dial, and every peer that knows one of them is let
+     * in.
+     */
     public static final int MAX_PREVIOUS_COOKIES = 3;
 
     private static final Pattern FINGERPRINT_MARKS = Pattern.compile("^(?i:sha-?256:)|[:\\s]");
@@ -142,7 +145,7 @@ public record AuthConfig(
         return digits;
     }
 
-    /** Builds an {@link AuthConfig}. For one thread. */
+    /** Builds an {@link AuthConfig}. Not thread-safe. */
     public static final class Builder {
 
         private boolean enabled = true;

@@ -9,7 +9,7 @@ import java.util.Map;
  *
  * @param enabled whether peers prove an Ed25519 identity
  * @param trustMode what happens to a peer without a pin
- * @param keySuccession what happens to a peer whose key provably followed from the pinned one
+ * @param keySuccession what happens to a peer whose key provably succeeds the pinned one
  * @param trustedPeers pins in the trust store
  * @param incoming handshakes of peers that dialled
  * @param outgoing handshakes of peers that were dialled
@@ -30,7 +30,7 @@ public record AuthStatus(
         Identity identity,
         Certificate certificate) {
 
-    /** Takes a copy of the map. */
+    /** Copies the map. */
     public AuthStatus {
         failures = Map.copyOf(failures);
     }

@@ -23,7 +23,7 @@ public record Candidate(
         Assurance assurance,
         boolean incoming) {
 
-    /** Takes a copy of the metadata. */
+    /** Copies the metadata. */
     public Candidate {
         metadata = Map.copyOf(metadata);
     }

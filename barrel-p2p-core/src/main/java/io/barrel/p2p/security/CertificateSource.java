@@ -4,7 +4,7 @@ import java.util.function.Consumer;
 
 /**
  * Provides a node's TLS certificate in place of the node's own directory. The certificate is created and renewed there,
- * and the node uses each new one without a restart. Safe for use by any thread.
+ * and the node uses each new one without a restart. Thread-safe.
  */
 public interface CertificateSource {
 

@@ -2,14 +2,14 @@ package io.barrel.p2p.security;
 
 /**
  * Replaces a node's key pairs on disk, atomically: a crash at any point leaves the old or the new pair. The old pair is
- * kept under {@code backups/<UTC time>/} beside it. Calls block on the disk: never call them on the loop. One rotation
- * runs at a time.
+ * kept under {@code backups/<UTC time>/} beside it. Calls block on the disk: never call them on the node's event loop.
+ * One rotation runs at a time.
  */
 public interface KeyRotation {
 
     /**
-     * Makes a new Ed25519 identity, used from the next handshake on; existing links stay. The old key signs its
-     * successor: peers with {@code auth.key-succession=accept} pin the new one by themselves, others refuse the node
+     * Generates a new Ed25519 identity, used from the next handshake on; existing links stay. The old key signs its
+     * successor: peers with {@code auth.key-succession=accept} pin the new one automatically, others refuse the node
      * with {@code key_mismatch} until an operator pins it.
      *
      * @throws java.io.UncheckedIOException if a file could not be written; the old pair stays
@@ -17,7 +17,7 @@ public interface KeyRotation {
     RotationResult rotateIdentity();
 
     /**
-     * Makes a new TLS certificate. New connections use it at once; existing links are replaced one after the other,
+     * Generates a new TLS certificate. New connections use it at once; existing links are replaced one after the other,
      * without losing a peer or a message.
      *
      * @throws IllegalStateException if the certificate comes from a {@link CertificateSource}: it is renewed there
@@ -26,19 +26,21 @@ public interface KeyRotation {
     RotationResult rotateCertificate();
 
     /**
-     * Goes back to the identity that was replaced last; a second call returns to the present one. To peers this is a
-     * rotation like any other, signed by the present key.
+     * Reverts to the identity that was replaced last; a second call returns to the current one. To peers this is a
+     * rotation like any other, signed by the current key.
      *
      * @throws IllegalStateException if there is no backup of another one
-     * @throws java.io.UncheckedIOException if the backup cannot be read or a file cannot be written; the present pair stays
+     * @throws java.io.UncheckedIOException if the backup cannot be read or a file cannot be written; the current pair
+     *     stays
      */
     RotationResult rollbackIdentity();
 
     /**
-     * Goes back to the certificate that was replaced last.
+     * Reverts to the certificate that was replaced last.
      *
      * @throws IllegalStateException if there is no backup of another one
-     * @throws java.io.UncheckedIOException if the backup cannot be read or a file cannot be written; the present pair stays
+     * @throws java.io.UncheckedIOException if the backup cannot be read or a file cannot be written; the current pair
+     *     stays
      */
     RotationResult rollbackCertificate();
 }

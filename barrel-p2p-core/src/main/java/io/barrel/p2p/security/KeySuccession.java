@@ -1,6 +1,6 @@
 package io.barrel.p2p.security;
 
-/** What happens to a peer whose key is not the pinned one, but provably followed from it. */
+/** What happens to a peer whose key is not the pinned one, but provably succeeds it. */
 public enum KeySuccession {
     /** Its new key is pinned in place of the old one. */
     ACCEPT,

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TLS certificate of a node with its private key: ECDSA on P-256, self-signed unless it was created elsewhere. It
- * serves encryption only; a node is identified by its {@code NodeIdentity}. Immutable, safe for use by any thread.
+ * serves encryption only; a node is identified by its {@code NodeIdentity}. Immutable, thread-safe.
  */
 public final class NodeCertificate {
 
@@ -91,7 +91,8 @@ public final class NodeCertificate {
     }
 
     /**
-     * A certificate that was created elsewhere, with its private key. Who signed it and when it ends does not matter.
+     * A certificate that was created elsewhere, with its private key. Who signed it and when it expires does not
+     * matter.
      *
      * @throws MalformedInputException if they do not belong together, or cannot be used: the key must be an EC key on P-256 or
      *     an RSA key of at least 2,048 bits that can be read, and be allowed to sign

@@ -37,7 +37,7 @@ public record Pin(
     public static final int MAX_PREDECESSORS = 16;
 
     /**
-     * Takes a copy of the list.
+     * Copies the list.
      *
      * @throws IllegalArgumentException if it is too long
      */
@@ -102,7 +102,7 @@ public record Pin(
         TOFU,
         /** An operator. */
         OPERATOR,
-        /** The node itself, because the key provably followed from the one pinned before. */
+        /** The node itself, because the key provably succeeds the one pinned before. */
         SUCCESSION
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Where the node's TLS certificate comes from and when it is renewed (docs/reference/configuration.md). Created by
  * {@link #builder()}.
  *
- * @param autoRotateBefore how long before its end the node replaces its certificate, 1 h to 3,649 d; null for never
+ * @param autoRotateBefore how long before its expiry the node replaces its certificate, 1 h to 3,649 d; null for never
  * @param source where it comes from; null for the certificate directory
  */
 public record TlsConfig(
@@ -46,7 +46,7 @@ public record TlsConfig(
         return new Builder();
     }
 
-    /** Builds a {@link TlsConfig}. For one thread. */
+    /** Builds a {@link TlsConfig}. Not thread-safe. */
     public static final class Builder {
 
         private @Nullable Duration autoRotateBefore = DEFAULT.autoRotateBefore;

@@ -6,14 +6,14 @@ import java.util.Optional;
 
 /**
  * Which key belongs to which node name. Reads are served from memory by any thread; changes are durable when the call
- * returns and therefore block on the disk: never call them on the loop.
+ * returns and therefore block on the disk: never call them on the node's event loop.
  */
 public interface TrustStore {
 
-    /** The pin of that node. Any thread, never blocks. */
+    /** The pin of that node. Thread-safe; never blocks. */
     Optional<Pin> find(NodeId node);
 
-    /** All pins, newest first. Any thread, never blocks. */
+    /** All pins, newest first. Thread-safe; never blocks. */
     List<Pin> pins();
 
     /**

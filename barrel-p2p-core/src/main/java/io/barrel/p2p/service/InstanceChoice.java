@@ -3,7 +3,7 @@ package io.barrel.p2p.service;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Chooses which instance of a service is called. Any thread; must not block. */
+/** Chooses which instance of a service is called. Thread-safe; must not block. */
 @FunctionalInterface
 public interface InstanceChoice {
 
@@ -14,7 +14,7 @@ public interface InstanceChoice {
      */
     ServiceInstance choose(List<ServiceInstance> instances);
 
-    /** Chooses one after the other. */
+    /** Chooses the instances in turn. */
     static InstanceChoice roundRobin() {
         AtomicInteger next = new AtomicInteger();
         return instances -> instances.get(Math.floorMod(next.getAndIncrement(), instances.size()));

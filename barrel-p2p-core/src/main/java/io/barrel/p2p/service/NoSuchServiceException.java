@@ -1,6 +1,6 @@
 package io.barrel.p2p.service;
 
-/** No living member offers a service. */
+/** No live member offers a service. */
 public final class NoSuchServiceException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

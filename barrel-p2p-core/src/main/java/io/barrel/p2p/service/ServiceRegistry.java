@@ -11,13 +11,13 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Services by name, on any member. Any thread; no method blocks.
+ * Services by name, on any member. Thread-safe; no method blocks.
  *
- * <p>Every node holds the whole registry. Other nodes see a registration when its broadcast arrives, or at the latest after
- * they have compared their registries. It lasts as long as its member is alive: it ends when the roster says that the
- * member left or is dead, and comes back when the member refutes that. It does not matter whether the member is a
- * neighbour. {@code ServiceRegistered}, {@code ServiceUpdated}, {@code ServiceUnregistered} and {@code ServiceDown} tell of
- * changes.
+ * <p>Every node holds the whole registry, which is eventually consistent. Other nodes see a registration when its
+ * broadcast arrives, or at the latest after they have compared their registries. It lasts as long as its member is
+ * alive: it ends when the member list shows that the member left or is dead, and comes back when the member refutes
+ * that. It does not matter whether the member is a neighbour. {@code ServiceRegistered}, {@code ServiceUpdated},
+ * {@code ServiceUnregistered} and {@code ServiceDown} report changes.
  */
 public interface ServiceRegistry {
 
@@ -38,12 +38,12 @@ public interface ServiceRegistry {
      */
     Subscription register(String service, Map<String, String> metadata, MessageHandler handler);
 
-    /** The living members that offer a service: this node first, the others by name. As cheap as a look into a map. */
+    /** The live members that offer a service: this node first, the others by name. As cheap as a map look-up. */
     List<ServiceInstance> lookup(String service);
 
     /**
-     * This node if it offers the service. Otherwise the nearest member that does, by the round-trip time of present links,
-     * or a random one if there is no link. A suspected member only if all are suspected.
+     * This node if it offers the service. Otherwise the nearest member that does, by the round-trip time of current
+     * links, or a random one if there is no link. A suspected member only if all are suspected.
      */
     Optional<ServiceInstance> whereis(String service);
 
@@ -51,10 +51,10 @@ public interface ServiceRegistry {
     Set<String> services();
 
     /**
-     * Calls the instance that {@link #whereis} returns. If that has certainly not handled the call, because it could not be
-     * reached, does not offer the service any more or has too much to do, other instances are called: ten at most, within
-     * the timeout. If this node has just started and knows no instance, it waits until it has learned what the cluster
-     * offers; so does {@link #cast}.
+     * Calls the instance that {@link #whereis} returns. If that has certainly not handled the call, because it could
+     * not be reached, does not offer the service any more or is overloaded, the call is retried on other instances: ten
+     * at most, within the timeout. If this node has just started and knows no instance, it waits until it has learned
+     * what the cluster offers; so does {@link #cast}.
      *
      * @return the reply; fails with {@link NoSuchServiceException} or {@link io.barrel.p2p.messaging.MessagingException}
      */
@@ -73,8 +73,8 @@ public interface ServiceRegistry {
             String service, ByteBuffer payload, Map<String, String> context, Duration timeout, InstanceChoice choice);
 
     /**
-     * As {@link #call(String, ByteBuffer, Map, Duration)}, for calls that can safely be handled twice: other instances are
-     * also called if one that may have handled the call was lost or is suspected. An implementation without support for
+     * As {@link #call(String, ByteBuffer, Map, Duration)}, for idempotent calls: the call is also retried on other
+     * instances if one that may have handled the call was lost or is suspected. An implementation without support for
      * this makes a normal call.
      */
     default CompletionStage<ByteBuffer> callRepeatable(
@@ -88,7 +88,7 @@ public interface ServiceRegistry {
         return call(service, payload, context, timeout, choice);
     }
 
-    /** Sends a message without a reply to the instance that {@link #whereis} returns; completes when it has arrived there. */
+    /** Sends a one-way message to the instance that {@link #whereis} returns; completes when it has arrived there. */
     CompletionStage<Void> cast(String service, ByteBuffer payload);
 
     /**

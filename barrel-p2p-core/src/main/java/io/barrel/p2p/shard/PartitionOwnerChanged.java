@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param group the name of the group
  * @param partitions the partitions that changed in this way at once, in order
- * @param owner the node that has them now; null if nobody has
- * @param former the node that had them before; null if nobody had
+ * @param owner the current owner; null if there is none
+ * @param former the previous owner; null if there was none
  */
 public record PartitionOwnerChanged(
         String group,

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A group of partitions in which this node takes part. Normally each partition has one owner, and the next one begins
- * only after the former has finished. In a split network, each side has an owner, and after a pause there may be two
- * for a moment. If two owners must never act at the same time, the resource has to check the {@linkplain #held fence}.
- * Any thread.
+ * A shard group in which this node takes part. Normally each partition has one owner, and the next one begins only
+ * after the former has finished. During a network partition, each side has an owner (split-brain), and after a long GC
+ * pause there may be two for a moment. If two owners must never act at the same time, the resource has to check the
+ * {@linkplain #held fencing token}. Thread-safe.
  */
 public interface ShardGroup extends AutoCloseable {
 
@@ -38,25 +38,25 @@ public interface ShardGroup extends AutoCloseable {
     Optional<NodeId> owner(int partition);
 
     /**
-     * The fence of a partition that this node may work on now; empty if it may not. A partition is held from the call of
-     * {@link ShardListener#acquired} until it is released or lost.
+     * The fencing token of a partition that this node may work on now; empty if it may not. A partition is held from
+     * the call of {@link ShardListener#acquired} until it is released or lost.
      */
     Optional<Fence> held(int partition);
 
-    /** The partitions that this node has, in order. */
+    /** The partitions that this node owns, in order. */
     Set<Integer> held();
 
     /**
-     * Reports that a resource refused this node because it has seen a greater fence for a partition. This node then
-     * loses the partition. If it gets it again, its fence is greater than the recorded one. Does nothing if this node
-     * has already lost the partition.
+     * Reports that a resource refused this node because it has seen a greater fencing token for a partition. This node
+     * then loses the partition. If it gets it again, its token is greater than the recorded one. Does nothing if this
+     * node has already lost the partition.
      *
-     * @param recorded the greatest fence that the resource has seen
+     * @param recorded the greatest fencing token that the resource has seen
      */
     void refused(int partition, Fence recorded);
 
     /**
-     * Leaves the group. The {@linkplain ShardListener#releasing listener} is told to finish with each partition, then
+     * Leaves the group. The {@linkplain ShardListener#releasing listener} is called to release each partition, then
      * other nodes get them. This method does not wait for that.
      */
     @Override

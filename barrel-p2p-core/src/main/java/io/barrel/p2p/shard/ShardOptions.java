@@ -3,12 +3,12 @@ package io.barrel.p2p.shard;
 import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import java.time.Duration;
 
-/** How a node takes part in a group of partitions. Immutable; made by {@link #builder()}. */
+/** How a node takes part in a shard group. Immutable; created by {@link #builder()}. */
 public final class ShardOptions {
 
     private static final Duration MAX_RELEASE_TIMEOUT = Duration.ofMinutes(5);
 
-    /** 256 partitions, and 10 s to finish with one that moves. */
+    /** 256 partitions, and 10 s to release one that moves. */
     public static final ShardOptions DEFAULT = builder().build();
 
     /** The largest number of partitions in a group. */
@@ -62,7 +62,7 @@ public final class ShardOptions {
         return releaseThreads;
     }
 
-    /** Makes {@link ShardOptions}. For one thread. */
+    /** Builds {@link ShardOptions}. Not thread-safe. */
     public static final class Builder {
 
         private int partitions = 256;

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A group of partitions, according to one node. Immutable. */
+/** A shard group, according to one node. Immutable. */
 public final class ShardStatus {
 
     private final String name;

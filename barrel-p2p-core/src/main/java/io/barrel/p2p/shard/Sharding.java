@@ -2,7 +2,7 @@ package io.barrel.p2p.shard;
 
 import java.util.List;
 
-/** Divides work into partitions, and gives each partition to one node. Any thread. */
+/** Divides work into partitions, and gives each partition to one node. Thread-safe. */
 public interface Sharding {
 
     /** The maximum length of the name of a group, in bytes of UTF-8. */
@@ -13,9 +13,9 @@ public interface Sharding {
      * node starts.
      *
      * @param group a name, 1 to {@value #MAX_NAME} bytes without control characters
-     * @param options the number of partitions must be the same on all nodes; nodes with another number than the first
-     *     one get none
-     * @param listener told which partitions this node gets and loses
+     * @param options the number of partitions must be the same on all nodes; nodes with a different number from the
+     *     first one get none
+     * @param listener notified of the partitions that this node acquires and loses
      * @throws IllegalArgumentException if the name is not valid, or this node already takes part in the group
      */
     ShardGroup join(String group, ShardOptions options, ShardListener listener);

@@ -4,8 +4,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change is not on the disk of this node yet, or not in the database if the node keeps its store there. It has been made in memory, on this node and on the others, and the
- * node tries again to write it. The message says what is wrong and what to do.
+ * A change is not on the disk of this node yet, or not in the database if the node keeps its store there. It has been
+ * made in memory, on this node and on the others, and the node retries the write. The message says what is wrong and
+ * what to do.
  */
 public final class StoreException extends RuntimeException {
 
@@ -28,7 +29,7 @@ public final class StoreException extends RuntimeException {
     public enum Reason {
         /** It is full. */
         DISK_FULL,
-        /** It is too slow: too much waits to be written. */
+        /** It is too slow: too many writes are queued. */
         BUSY,
         /** It cannot be written for another reason. */
         FAILED;

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a node can write jobs, reminders and maps to its disk, and how much it has there. The same object
- * over restarts. Any thread.
+ * Whether a node can write jobs, reminders and maps to its disk, and how much it has there. The same instance across
+ * restarts. Thread-safe.
  */
 public final class StoreStatus {
 

@@ -5,7 +5,7 @@ import java.util.Locale;
 /** Whether a node has the maps, reminders and jobs of its cluster. Later releases may add constants. */
 public enum SyncState {
 
-    /** The node does not run. */
+    /** The node is not running. */
     STOPPED,
 
     /** It has no neighbour to compare itself with, and looks for one. */
@@ -14,7 +14,7 @@ public enum SyncState {
     /** It compares itself with its neighbours, and copies what it lacks. */
     SYNCHRONIZING,
 
-    /** It has what its cluster has, as far as it can know. Only then it fires reminders and begins jobs. */
+    /** It has what its cluster has, as far as it can know. Only then does it fire reminders and start jobs. */
     SYNCHRONIZED,
 
     /** Its heap cannot hold what its cluster has. See {@link SyncStatus#problem}. */

@@ -87,14 +87,14 @@ public final class SyncStatus {
         return entries;
     }
 
-    /** How many it will hold when it is synchronized, as far as its neighbours have told. */
+    /** How many it will hold when it is synchronized, as far as its neighbours have reported. */
     public long expectedEntries() {
         return expectedEntries;
     }
 
     /**
-     * How far the synchronization is, from 0 to 1: 1 if the node is synchronized, 0 while it has no neighbour, otherwise
-     * {@link #entries} by {@link #expectedEntries}, at most 0.99.
+     * How far the synchronization is, from 0 to 1: 1 if the node is synchronized, 0 while it has no neighbour,
+     * otherwise {@link #entries} divided by {@link #expectedEntries}, at most 0.99.
      */
     public double progress() {
         if (isSynchronized()) {
@@ -105,7 +105,7 @@ public final class SyncStatus {
                 : Math.min(0.99, (double) entries / expectedEntries);
     }
 
-    /** How many of its entries are removed keys, or reminders that are over. */
+    /** How many of its entries are removed keys, or finished reminders. */
     public long tombstones() {
         return tombstones;
     }
@@ -123,7 +123,7 @@ public final class SyncStatus {
         return bytes;
     }
 
-    /** From how many {@link #bytes} on the node refuses writes. */
+    /** The number of {@link #bytes} at which the node refuses writes. */
     public long maxBytes() {
         return maxBytes;
     }

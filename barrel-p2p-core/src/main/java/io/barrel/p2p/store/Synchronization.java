@@ -4,20 +4,21 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Whether a node has the maps, reminders and jobs of its cluster. It has not after a start, a pause and a time without
- * neighbours, until it has compared itself with another node or found that there is none. Meanwhile it takes writes and
- * answers reads from what it has, but fires no reminder and begins no job. Any thread; only {@link #await} blocks.
+ * Whether a node has the maps, reminders and jobs of its cluster. A node is not synchronized after a start, a long GC
+ * pause or a time without neighbours, until it has compared itself with another node or found that there is none.
+ * Meanwhile it accepts writes and answers reads from what it has, but fires no reminder and starts no job. Thread-safe;
+ * only {@link #await} blocks.
  */
 public interface Synchronization {
 
-    /** The present state. */
+    /** The current state. */
     SyncStatus status();
 
     /**
      * Waits until the node is synchronized. There is no timeout: a node that is {@link SyncState#FULL} may never be.
      *
-     * @return completes when it is, at once if it is now; fails with {@link IllegalStateException} if the node does not
-     *     run or stops before, or if 65,536 callers wait already
+     * @return completes when it is, at once if it is now; fails with {@link IllegalStateException} if the node is not
+     *     running or stops before, or if 65,536 callers are already waiting
      */
     CompletionStage<Void> whenSynchronized();
 

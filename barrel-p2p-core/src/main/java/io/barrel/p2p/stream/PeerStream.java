@@ -9,9 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
 /**
- * A stream of bytes in both directions between the applications of two nodes. Each direction ends by itself. Bytes arrive
- * in order and once, also if the link between the nodes is lost and made again. The writer waits for the reader: a
- * few hundred KiB to a few MiB are under way at most.
+ * A stream of bytes in both directions between the applications of two nodes. Each direction ends independently. Bytes
+ * arrive in order and once, also if the link between the nodes is lost and re-established. Backpressure makes the
+ * writer wait for the reader: at most a few hundred KiB to a few MiB are in flight.
  *
  * <p>There are two ways to read and to write: {@link #input} and {@link #output} block, {@link #received}, {@link #sender}
  * and {@link #write} do not. Use one way for each direction, from one thread at a time. If the stream fails, all of them fail with {@link StreamException}.
@@ -40,9 +40,9 @@ public interface PeerStream extends AutoCloseable {
     InputStream input();
 
     /**
-     * Sends bytes to the other application, each write at once: who writes single bytes puts a {@link
-     * java.io.BufferedOutputStream} around it. Writing blocks while the other application does not read. Closing it ends this
-     * direction, as {@link #finish} does.
+     * Sends bytes to the other application, without buffering: to write single bytes, wrap it in a
+     * {@link java.io.BufferedOutputStream}. Writing blocks while the other application does not read. Closing it ends
+     * this direction, as {@link #finish} does.
      */
     OutputStream output();
 
@@ -52,21 +52,24 @@ public interface PeerStream extends AutoCloseable {
      */
     Flow.Publisher<ByteBuffer> received();
 
-    /** Sends what a publisher has, at the pace of the other application, and then {@linkplain #finish finishes}. If the publisher fails, the stream is reset. */
+    /**
+     * Sends the buffers of a publisher, with backpressure from the other application, and then {@linkplain #finish
+     * finishes}. If the publisher fails, the stream is reset.
+     */
     Flow.Subscriber<ByteBuffer> sender();
 
     /**
      * Sends bytes.
      *
-     * @param content position to limit; must not be changed before the stage completes
-     * @return completes when more may be written. An application that does not wait for that has its stream fail with
+     * @param content position to limit; must not be changed before the returned stage completes
+     * @return completes when more may be written. If the application does not wait for that, the stream fails with
      *     {@link StreamFailure#OVERLOADED} after 4 MiB, or after 512 KiB if memory is short
      */
     CompletionStage<Void> write(ByteBuffer content);
 
     /**
-     * Ends this direction after what was written. The other application reads the end of the stream; this one can go on
-     * reading.
+     * Ends this direction after what was written. The other application reads the end of the stream; this one can
+     * continue reading.
      *
      * @return completes when the other application has read everything
      */

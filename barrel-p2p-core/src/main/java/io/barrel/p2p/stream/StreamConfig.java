@@ -4,7 +4,7 @@ import io.barrel.p2p.internal.base.error.ConfigChecks;
 import io.barrel.p2p.replica.PartConfig;
 import java.time.Duration;
 
-/** Parameters of the streams of a node. Immutable; made by {@link #builder()}. */
+/** Parameters of the streams of a node. Immutable; created by {@link #builder()}. */
 public final class StreamConfig implements PartConfig {
 
     /** The defaults. */
@@ -28,12 +28,12 @@ public final class StreamConfig implements PartConfig {
         return handlerThreads;
     }
 
-    /** After which time without a byte a stream ends. */
+    /** How long a stream may be idle before it ends. */
     public Duration idleTimeout() {
         return idleTimeout;
     }
 
-    /** Makes a {@link StreamConfig}. For one thread. */
+    /** Builds a {@link StreamConfig}. Not thread-safe. */
     public static final class Builder {
 
         private int handlerThreads = 64;

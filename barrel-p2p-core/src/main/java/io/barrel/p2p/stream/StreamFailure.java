@@ -10,7 +10,7 @@ public enum StreamFailure {
     UNSUPPORTED,
     /** The other node accepts no streams with this tag. */
     NO_HANDLER,
-    /** The other node has too many streams, or stops. */
+    /** The other node has too many streams, or is stopping. */
     REFUSED,
     /** The other node did not accept the stream in time. */
     TIMEOUT,
@@ -20,11 +20,11 @@ public enum StreamFailure {
     IDLE,
     /** The stream lasted longer than its lifetime. */
     EXPIRED,
-    /** The other node has ended or cannot be reached any more. */
+    /** The other node has terminated or cannot be reached any more. */
     LOST,
     /** This node has too many streams, or the application writes without waiting. */
     OVERLOADED,
-    /** One of the two nodes stops, or this one does not run. */
+    /** One of the two nodes is stopping, or this one is not running. */
     STOPPED;
 
     /** Whether streams that are open can end with it. */

@@ -2,7 +2,7 @@ package io.barrel.p2p.stream;
 
 import java.util.function.Consumer;
 
-/** Takes the streams that other nodes open. Called on an executor of the node, for several streams at the same time. */
+/** Handles the streams that other nodes open. Called on an executor of the node, for several streams concurrently. */
 @FunctionalInterface
 public interface StreamHandler {
 
@@ -20,7 +20,9 @@ public interface StreamHandler {
         return false;
     }
 
-    /** A handler that returns at once and goes on with the stream on other threads. It must close the stream itself. */
+    /**
+     * A handler that returns at once and continues with the stream on other threads. It must close the stream itself.
+     */
     static StreamHandler asynchronous(Consumer<PeerStream> handler) {
         return new StreamHandler() {
             @Override

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a stream is opened, and when it ends at the latest. Immutable; made by {@link #builder()}. */
+/** How a stream is opened, and when it ends at the latest. Immutable; created by {@link #builder()}. */
 public final class StreamOptions {
 
     /** The defaults. */
@@ -34,12 +34,12 @@ public final class StreamOptions {
         return openTimeout;
     }
 
-    /** After which time without a byte the stream ends; empty for that of {@link StreamConfig}. */
+    /** How long the stream may be idle before it ends; empty for that of {@link StreamConfig}. */
     public Optional<Duration> idleTimeout() {
         return Optional.ofNullable(idleTimeout);
     }
 
-    /** How long the stream may last in all; empty if that is not limited. */
+    /** How long the stream may last in total; empty if that is not limited. */
     public Optional<Duration> lifetime() {
         return Optional.ofNullable(lifetime);
     }
@@ -49,7 +49,7 @@ public final class StreamOptions {
         return context;
     }
 
-    /** Makes {@link StreamOptions}. For one thread. */
+    /** Builds {@link StreamOptions}. Not thread-safe. */
     public static final class Builder {
 
         private Duration openTimeout = Duration.ofSeconds(10);

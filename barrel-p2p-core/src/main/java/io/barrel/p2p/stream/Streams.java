@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Streams of bytes to and from any member, for content that is too large for {@linkplain io.barrel.p2p.messaging.Messaging
- * messages} or that has no end. They use the link that messages use, and do not hold these up. Any thread; no method
- * blocks.
+ * Streams of bytes to and from any member, for content that is too large for {@linkplain
+ * io.barrel.p2p.messaging.Messaging messages} or that has no end. They use the link that messages use, and do not delay
+ * messages. Thread-safe; no method blocks.
  */
 public interface Streams {
 
@@ -16,7 +16,8 @@ public interface Streams {
     int MAX_TAG = 100;
 
     /**
-     * Takes the streams that other nodes open with a tag, until the subscription is closed. Streams that are open then go on.
+     * Accepts the streams that other nodes open with a tag, until the subscription is closed. Streams that are open by
+     * then continue.
      *
      * @param tag 1 to {@link #MAX_TAG} bytes of UTF-8
      * @throws IllegalArgumentException if the tag is out of bounds
@@ -38,8 +39,8 @@ public interface Streams {
     /**
      * The open streams of this node, the newest first, whichever end opened them.
      *
-     * @return completes with an empty list while the node is stopped; fails with {@link IllegalStateException} if it stops
-     *     meanwhile, or if 64 callers wait already
+     * @return completes with an empty list while the node is stopped; fails with {@link IllegalStateException} if it
+     *     stops meanwhile, or if 64 callers are already waiting
      */
     CompletionStage<List<StreamStatus>> all();
 

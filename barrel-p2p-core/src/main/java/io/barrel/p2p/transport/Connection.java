@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param peer who is at the other end
  * @param remoteAddress where its packets come from; meaningless if they come over other nodes
- * @param via the nodes that pass its packets on, in order from this node to the peer; empty if it is direct
+ * @param via the nodes that relay its packets, in order from this node to the peer; empty if it is direct
  * @param dialled whether this node dialled
  * @param active whether it carries an edge of the active view
  * @param assurance how the peer proved who it is

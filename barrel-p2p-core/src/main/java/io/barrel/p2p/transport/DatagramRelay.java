@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Says which nodes are dialled over a relay of yours: a program that takes UDP packets at an address of its own, and passes them on to the
- * node and back, as a tunnel or a proxy does. Both nodes encrypt what it passes on and prove to each other who they are. It may lose
- * packets, and those with more than 1,200 bytes of content always.
+ * Defines which nodes are dialled over a relay of yours: a program that receives UDP packets at an address of its own,
+ * and forwards them to the node and back, as a tunnel or a proxy does. Both nodes encrypt what it forwards, and
+ * authenticate each other. It may drop packets, and may always drop those with more than 1,200 bytes of payload.
  *
  * <p>It is part of the configuration of a node: {@code BarrelP2pConfig.builder().with(relay)}. Clusters in memory have none.
  */
@@ -21,7 +21,7 @@ public interface DatagramRelay extends PartConfig {
      * hosts. It may block, but has 3 seconds for all; if it throws, the dial fails.
      *
      * @param address where the node itself is dialled: the address that it advertises, or that of a contact
-     * @return the address at which the relay takes packets for that node; empty to dial the node itself
+     * @return the address at which the relay receives packets for that node; empty to dial the node itself
      */
     Optional<PeerAddress> towards(NodeId node, PeerAddress address);
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How soon a silent peer counts as lost. Created by {@link #builder()}.
  *
- * @param idleTimeout silence after which a watched link is lost; a keep-alive leaves after each quarter of it in which nothing came; at least 100 ms
+ * @param idleTimeout silence after which a watched link is lost; a keep-alive is sent after each quarter of it in which
+ *     nothing was received; at least 100 ms
  * @param redialBound how long a redial may take; null for five round-trip times, at least 500 ms and at most 3 s
  * @param channelIdleTimeout silence after which an unwatched link ends
  */
@@ -63,7 +64,7 @@ public record LinkConfig(Duration idleTimeout, @Nullable Duration redialBound, D
         return new Builder();
     }
 
-    /** Builds a {@link LinkConfig}. For one thread. */
+    /** Builds a {@link LinkConfig}. Not thread-safe. */
     public static final class Builder {
 
         private Duration idleTimeout = DEFAULT.idleTimeout;

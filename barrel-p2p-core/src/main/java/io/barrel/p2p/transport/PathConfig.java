@@ -2,7 +2,7 @@ package io.barrel.p2p.transport;
 
 import io.barrel.p2p.replica.PartConfig;
 
-/** Parameters of the paths of a node. Immutable; made by {@link #builder()}. */
+/** Parameters of the paths of a node. Immutable; created by {@link #builder()}. */
 public final class PathConfig implements PartConfig {
 
     /** The defaults. */
@@ -20,14 +20,15 @@ public final class PathConfig implements PartConfig {
     }
 
     /**
-     * Whether the links that this node has opened go on from another address when those of its host change. If not, each keeps the
-     * address that it began with. When the host loses that address, the link counts as lost, and the node is dialled again.
+     * Whether the links that this node has opened continue from another address when those of its host change. If not,
+     * each keeps the address that it began with. When the host loses that address, the link counts as lost, and the
+     * node is dialled again.
      */
     public boolean autoMigrate() {
         return autoMigrate;
     }
 
-    /** Makes a {@link PathConfig}. For one thread. */
+    /** Builds a {@link PathConfig}. Not thread-safe. */
     public static final class Builder {
 
         private boolean autoMigrate = true;

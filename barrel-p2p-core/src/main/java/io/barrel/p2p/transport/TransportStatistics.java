@@ -7,13 +7,13 @@ package io.barrel.p2p.transport;
  * @param bytesReceived UDP payload bytes received
  * @param links links that are up
  * @param pendingHandshakes connections that are not authenticated yet
- * @param dials dials under way
+ * @param dials dials in progress
  * @param framesIgnored frames of protocols this version does not know
  * @param framesMalformed frames that are too large or empty, and invalid messages about the link; each ended its link
  * @param handshakesShed inbound connections refused because too many were pending
  * @param preambleDropped streams refused because of their preamble
  * @param packetsSent packets sent on links
- * @param packetsLost packets of links that the peer did not confirm in time
+ * @param packetsLost packets of links that the peer did not acknowledge in time
  * @param loopNanos processor time of the network thread; 0 if the JVM does not measure it
  */
 public record TransportStatistics(

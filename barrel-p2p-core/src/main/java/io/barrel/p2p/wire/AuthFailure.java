@@ -12,7 +12,7 @@ public enum AuthFailure {
     SIGNATURE_INVALID,
     /** The peer's wall clock is outside the timestamp window. */
     TIMESTAMP_SKEW,
-    /** The exchange did not end within its budget. */
+    /** The handshake timed out. */
     HANDSHAKE_TIMEOUT,
     /** No common version of the handshake or of the session protocol. */
     UNSUPPORTED_VERSION,

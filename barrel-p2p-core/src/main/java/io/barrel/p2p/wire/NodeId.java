@@ -11,7 +11,7 @@ import java.util.Locale;
  * {@code [A-Za-z0-9_]} and continues with {@code [A-Za-z0-9_.-]}. It is an identity, not an address: the host part is
  * never resolved.
  *
- * <p>Ordered by its bytes; immutable and safe for use by any thread.
+ * <p>Ordered by its bytes; immutable and thread-safe.
  *
  * @param value the whole name
  */

@@ -5,8 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * The address at which a node can be reached: a host (DNS name or IP literal, IPv6 without brackets) and a UDP port.
- * Advertised by the node itself, never derived from its name. Not resolved here; immutable and safe for use by any
- * thread.
+ * Advertised by the node itself, never derived from its name. Not resolved here; immutable and thread-safe.
  *
  * @param host 1 to 255 characters of {@code [A-Za-z0-9._:%-]}
  * @param port 1 to 65535

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.ObjIntConsumer;
 
-/** The settings of a {@link TestCluster}. Its last method starts the nodes. */
+/** The settings of a {@link TestCluster}. {@link #inMemory} or {@link #quic} starts the nodes. */
 public final class ClusterBuilder {
 
     /** The system property with the seed of every cluster that does not set one. */

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 
 /**
  * Makes the node of a tested Spring Boot application the first one of a {@link QuicCluster}, which is a bean of the
- * test. The node meets only nodes that the test adds, and can be cut off from them. Needs the starter.
+ * test. The node connects only to nodes that the test adds, and can be partitioned from them. Needs the starter.
  *
  * <pre>{@code
  * @SpringBootTest

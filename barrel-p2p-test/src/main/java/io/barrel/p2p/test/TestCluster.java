@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * A cluster of whole nodes for tests, with faults that can happen between them. {@link #inMemory(int)} runs the nodes
- * under virtual time on the thread of the test, {@link #quic(int)} over real QUIC on loopback.
+ * A cluster of complete nodes for tests, with faults that can happen between them. {@link #inMemory(int)} runs the
+ * nodes under virtual time on the thread of the test, {@link #quic(int)} over real QUIC on loopback.
  *
  * <p>Nodes are named {@code n1@test}, {@code n2@test} and so on, keep their data in a temporary directory, and are
  * started when the cluster is created. {@link #awaitConnected} waits until they have found each other. {@link #close}
@@ -183,7 +183,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         return node;
     }
 
-    /** Stops a node normally, removes it and deletes its data. Nodes that are added later have other names. */
+    /** Stops a node gracefully, removes it and deletes its data. Nodes that are added later have other names. */
     public void remove(TestNode node) {
         faults.stop(node);
         nodes.remove(node);
@@ -262,12 +262,14 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         return seen;
     }
 
-    /** Cuts those nodes off from all others, in both directions. They still reach each other. */
+    /**
+     * Creates a network partition between those nodes and all others, in both directions. They still reach each other.
+     */
     public void partition(TestNode... side) {
         partition(Arrays.asList(side));
     }
 
-    /** Cuts those nodes off from all others. See {@link #partition(TestNode...)}. */
+    /** Creates a network partition between those nodes and all others. See {@link #partition(TestNode...)}. */
     public void partition(Collection<TestNode> side) {
         faults.partition(side);
     }
@@ -277,7 +279,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
         cut(from.host(), to.host());
     }
 
-    /** Loses a share of all packets, 0 to 1, in both directions. */
+    /** Drops a share of all packets, 0 to 1, in both directions. */
     public void loss(double share) {
         setLoss(share);
     }
@@ -298,14 +300,14 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
     }
 
     /**
-     * Ends a node without telling the others, as a power failure does. An application outside the cluster may be told
-     * by its transport.
+     * Kills a node without notifying the others, as a power failure does. An application outside the cluster may be
+     * notified by its transport.
      */
     public void crash(TestNode node) {
         faults.crash(node);
     }
 
-    /** Stops a node normally; a paused one continues first. */
+    /** Stops a node gracefully; a paused one continues first. */
     public void stop(TestNode node) {
         faults.stop(node);
     }

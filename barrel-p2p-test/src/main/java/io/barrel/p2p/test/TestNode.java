@@ -23,9 +23,9 @@ public final class TestNode {
         RUNNING,
         /** It runs, but its threads are paused. */
         PAUSED,
-        /** It was stopped normally, or has not started yet. */
+        /** It was stopped gracefully, or has not started yet. */
         STOPPED,
-        /** It ended without telling the others. */
+        /** It was killed without notifying the others. */
         CRASHED
     }
 
@@ -61,7 +61,7 @@ public final class TestNode {
         return host.address().toString();
     }
 
-    /** The names of the peers in its current active view. */
+    /** The names of its current neighbours. */
     public Set<NodeId> activePeers() {
         Set<NodeId> peers = new TreeSet<>();
         p2p.membership()

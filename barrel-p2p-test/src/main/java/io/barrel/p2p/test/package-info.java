@@ -1,5 +1,5 @@
 /**
- * The test kit: {@link io.barrel.p2p.test.TestCluster} runs whole nodes for the tests of applications, under virtual
+ * The test kit: {@link io.barrel.p2p.test.TestCluster} runs complete nodes for the tests of applications, under virtual
  * time or over QUIC. The same seed gives the same run.
  */
 @NullMarked

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Has one thread and bounded queues. With more than 1,024 clients the one that was silent for longest is removed,
- * and at most 16,384 datagrams or 32 MiB wait. Safe for use by any thread. Changed faults apply to datagrams that
- * arrive afterwards.
+ * and at most 16,384 datagrams or 32 MiB wait. Thread-safe. Changed faults apply to datagrams that arrive afterwards.
  */
 public final class UdpFaultProxy implements AutoCloseable {
 

@@ -23,12 +23,13 @@ import org.springframework.boot.health.contributor.Status;
  * The health of a node.
  *
  * <ul>
- *   <li>{@code UP}: it has at least the minimum of active peers, counting those that have left in order or are known to have ended.
- *   <li>{@code UNKNOWN}: joining, if the minimum is 0. This answers HTTP 200: nodes may find each other through a
+ *   <li>{@code UP}: it has at least the minimum number of neighbours, counting those that have left gracefully or are
+ *       known to have terminated.
+ *   <li>{@code UNKNOWN}: joining, if the minimum is 0. This maps to HTTP 200: nodes may find each other through a
  *       service that lists only ready ones.
- *   <li>{@code OUT_OF_SERVICE}: fewer active peers than the minimum, left, or stopped; refused by its contacts before
- *       the application was first ready, so that a rollout stops; or just started and still fetching the members and services
- *       of the cluster, or its maps, reminders and jobs if the application uses them.
+ *   <li>{@code OUT_OF_SERVICE}: fewer neighbours than the minimum, left, or stopped; refused by its contacts before the
+ *       application was first ready, so that a rollout stops; or just started and still fetching the members and
+ *       services of the cluster, or its maps, reminders and jobs if the application uses them.
  *   <li>{@code DOWN}: stopped by an {@linkplain BarrelP2p#failure unexpected error}; or isolated: all its peers fell silent, unless {@link HealthProperties#isolated} says otherwise;
  *       or jobs, reminders and maps cannot be written to
  *       disk, or were damaged there and not compared with another node since; or the application waits for

@@ -6,6 +6,6 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 /** Where to find the cluster. A bean of this type replaces {@code barrel.p2p.contact-nodes}, for tests and service bindings. */
 public interface P2pConnectionDetails extends ConnectionDetails {
 
-    /** Nodes to join through, in the forms of {@code barrel.p2p.contact-nodes}. */
+    /** The seed nodes to join through, in the forms of {@code barrel.p2p.contact-nodes}. */
     List<String> contactNodes();
 }

@@ -5,8 +5,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what identifies the cache keys of one type, so that other nodes evict one such key and not all of them. Declare
- * it as a bean: {@code CacheKeyWriter.of(Product.class, Product::getId)}. Immutable.
+ * Defines the identity of the cache keys of one type, so that other nodes evict a single key instead of all keys of
+ * that type. Declare it as a bean: {@code CacheKeyWriter.of(Product.class, Product::getId)}. Immutable.
  *
  * <p>No writer is needed for text, numbers, {@code UUID}, enums, dates, {@code java.time}, {@code Locale}, {@code
  * Currency}, {@code URI}, {@code Class} and {@code Method}, nor for lists, sets, maps, arrays, {@code Optional} and

@@ -18,9 +18,10 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 
 /**
  * Spring's caches with a Caffeine cache on each node, whose evictions reach all nodes: {@code @CacheEvict}, {@code
- * @CachePut}, {@link Cache#evict} and the like also remove the value of a key from other nodes, in a transaction after its
- * commit. Values are never sent. Caches are configured as those of {@link CaffeineCacheManager}, and support {@link
- * Cache#retrieve(Object)} in any mode. Changes through {@link Cache#getNativeCache()} stay on this node. Any thread.
+ * @CachePut}, {@link Cache#evict} and the like also remove the value of a key from other nodes, in a transaction after
+ * its commit. Values are never sent. Caches are configured as those of {@link CaffeineCacheManager}, and support
+ * {@link Cache#retrieve(Object)} in any mode. Changes through {@link Cache#getNativeCache()} stay on this node.
+ * Thread-safe.
  *
  * <p>{@link Cache#put} in application code may be a load or a change. It sends a hash of the value's fields (100,000
  * objects at most), and other nodes keep their value only if its hash is equal. It always evicts there if the key's hash
@@ -52,7 +53,7 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
     private volatile @Nullable AsyncCacheLoader<Object, Object> loader;
 
     /**
-     * Creates a manager that makes caches when they are used, unless their names are set.
+     * Creates a manager that creates caches on demand, unless their names are set.
      *
      * @param evictions those of the node. With the bean, the manager starts with the application's settings for Caffeine
      *     caches, and uses its {@link CacheKeyWriter} beans
@@ -79,7 +80,7 @@ public final class P2pCacheManager extends CaffeineCacheManager implements NodeC
     }
 
     /**
-     * The cache of that name; null if there is none and names are fixed. Each call gives another object for the same
+     * The cache of that name; null if there is none and names are fixed. Each call returns a new object for the same
      * cache, which may be kept.
      */
     @Override

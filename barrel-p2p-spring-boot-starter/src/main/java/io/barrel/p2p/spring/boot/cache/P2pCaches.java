@@ -8,7 +8,10 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.support.AbstractCacheManager;
 import org.springframework.context.ApplicationContext;
 
-/** Makes the evictions of a cache manager that the application defines reach all nodes. A bean. Any thread. */
+/**
+ * Makes the evictions of a cache manager that the application defines reach all nodes. Available as a bean.
+ * Thread-safe.
+ */
 public final class P2pCaches {
 
     private final Evictions evictions;
@@ -25,12 +28,12 @@ public final class P2pCaches {
     }
 
     /**
-     * Wraps a cache manager whose caches are on this node, such as a {@code CaffeineCacheManager}, a {@code
-     * SimpleCacheManager} or one of Ehcache. Return the result from the {@code @Bean} method, and use the caches only
-     * through it: other nodes cannot evict values that are put past it.
+     * Wraps a cache manager whose caches are on this node, such as a {@code CaffeineCacheManager}, a
+     * {@code SimpleCacheManager} or one of Ehcache. Return the result from the {@code @Bean} method, and use the caches
+     * only through it: other nodes cannot evict values that bypass it.
      *
-     * @param local configured in full, and keeps its settings. Caches of other providers than Caffeine and {@code
-     *     ConcurrentMapCache} are cleared when they are first used, because they may have missed evictions
+     * @param local fully configured; it keeps its settings. Caches of providers other than Caffeine and
+     *     {@code ConcurrentMapCache} are cleared when they are first used, because they may have missed evictions
      * @return the argument if its evictions reach all nodes already, or if {@code barrel.p2p.cache.enabled} is false
      */
     public CacheManager wrap(CacheManager local) {

@@ -14,17 +14,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Prevents former leaders from writing to a database. Each transaction first writes the {@linkplain Fence fence} of its
- * leader into a row, and fails if the row has a greater one. Then it does its work. So <b>no transaction of a former
- * leader commits after one of a later leader has</b>. This holds in a split network, after a pause and with wrong
- * clocks, if the isolation level is {@code READ COMMITTED} or higher.
+ * Prevents former leaders from writing to a database. Each transaction first writes the {@linkplain Fence fencing
+ * token} of its leader into a row, and fails if the row has a greater one. Then it does its work. So <b>no transaction
+ * of a former leader commits after one of a later leader has</b>. This holds during a network partition, after a GC
+ * pause and with clock skew, if the isolation level is {@code READ COMMITTED} or higher.
  *
  * <p>Only what the work writes in this transaction is protected, not other transactions that it begins
  * ({@code REQUIRES_NEW}), other databases or other threads.
  *
  * <p>Each method joins the transaction of the thread, or begins one. If a method throws, the transaction is rolled
  * back. The row is locked until the transaction ends. So only one transaction with the same name runs at a time in the
- * whole cluster, and a new leader waits until the transaction of the former one has ended. Any thread.
+ * whole cluster, and a new leader waits until the transaction of the former one has ended. Thread-safe.
  */
 public final class JdbcFence {
 
@@ -42,7 +42,7 @@ public final class JdbcFence {
     private final SuspendedNames suspended = new SuspendedNames();
 
     /**
-     * Keeps fences in the table {@value #TABLE}.
+     * Stores fencing tokens in the table {@value #TABLE}.
      *
      * @param dataSource the database to which the work writes
      * @param transactions the transaction manager of that data source
@@ -52,7 +52,7 @@ public final class JdbcFence {
     }
 
     /**
-     * Keeps fences in another table with the same columns.
+     * Stores fencing tokens in another table with the same columns.
      *
      * @param dataSource the database to which the work writes
      * @param transactions the transaction manager of that data source
@@ -71,9 +71,9 @@ public final class JdbcFence {
      * @param name names what the work writes to, such as the name of the election; 1 to {@value #MAX_NAME} characters
      * @param work runs in the transaction
      * @throws StaleFenceException if a later leader has written under this name
-     * @throws io.barrel.p2p.leader.LeadershipLostException if this node no longer leads
+     * @throws io.barrel.p2p.leader.LeadershipLostException if this node is no longer the leader
      * @throws org.springframework.dao.ConcurrencyFailureException if others wrote at the same time and this transaction
-     *     cannot continue at its isolation level: try again in a new transaction
+     *     cannot continue at its isolation level: retry in a new transaction
      * @throws IllegalTransactionStateException if the transaction is read-only, does not belong to the data source, or
      *     would wait for one that this thread has suspended
      * @throws IllegalArgumentException if the name is not valid
@@ -88,15 +88,15 @@ public final class JdbcFence {
     }
 
     /**
-     * Runs work as the holder of a fence, such as that of a shard. See {@link #run(Leadership, String, Runnable)}. If
-     * the database refuses the fence, the caller has to report it, as with
-     * {@link io.barrel.p2p.shard.ShardGroup#refused}.
+     * Runs work as the holder of a fencing token, such as that of a shard. See
+     * {@link #run(Leadership, String, Runnable)}. If the database refuses the token, the caller has to report it, as
+     * with {@link io.barrel.p2p.shard.ShardGroup#refused}.
      */
     public void run(Fence fence, String name, Runnable work) {
         call(fence, name, resultless(work));
     }
 
-    /** Runs work as the holder of a fence and returns its result. See {@link #run(Fence, String, Runnable)}. */
+    /** Runs work as the holder of a fencing token and returns its result. See {@link #run(Fence, String, Runnable)}. */
     public <T extends @Nullable Object> T call(Fence fence, String name, Supplier<T> work) {
         return inTransaction(() -> take(fence, name), work);
     }

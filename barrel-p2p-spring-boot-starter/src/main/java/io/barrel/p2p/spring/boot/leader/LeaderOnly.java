@@ -9,21 +9,21 @@ import java.lang.annotation.Target;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Runs a method of a bean only on the node that leads an election. On other nodes, a call returns at once. Each node
- * that has the bean takes part in the election. While nobody leads, as after the start or during a failover, a call
+ * Runs a method of a bean only on the leader of an election. On other nodes, a call returns at once. Each node that has
+ * the bean takes part in the election. While there is no leader, such as after start-up or during a failover, a call
  * {@linkplain #maxWait waits} for the election.
  *
- * <p>Only calls through Spring are checked: those of {@code @Scheduled}, {@code @EventListener} and {@code @Async}
- * methods, and those from other beans. A call from within the same object is not. With {@code @Transactional}, no
- * transaction begins on a node that does not lead.
+ * <p>Only calls through the Spring proxy are checked: those of {@code @Scheduled}, {@code @EventListener} and
+ * {@code @Async} methods, and those from other beans. Self-invocation is not. With {@code @Transactional}, no
+ * transaction begins on a node that is not the leader.
  *
  * <p>The node may lose the leadership while the method runs. Check {@link CurrentLeadership#get} between the steps of
  * long work, or have the thread {@linkplain #interrupt interrupted}. If the node stops while the method runs, the
  * method may finish first, within {@code barrel.p2p.claim.stop-timeout}.
  *
- * <p>The method must return nothing, or an {@link java.util.Optional} or
- * {@link java.util.concurrent.CompletableFuture}, which is empty on nodes that do not lead. If the annotation cannot
- * work on a method, the application does not start, and an
+ * <p>The method must return {@code void}, an {@link java.util.Optional} or a
+ * {@link java.util.concurrent.CompletableFuture}, which is empty on nodes that are not the leader. If the annotation
+ * cannot work on a method, the application does not start, and an
  * {@link io.barrel.p2p.spring.boot.method.InvalidMethodException} says why.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -47,26 +47,28 @@ public @interface LeaderOnly {
     boolean interrupt() default false;
 
     /**
-     * With {@link Guarantee#EXCLUSIVE}, the leader also needs a lease, so the election never has two leaders, and none while
-     * the arbiter is down. If one method asks for it, it applies to the whole election. A call that has begun goes on
-     * when the lease ends, unless it is {@linkplain #interrupt interrupted} or checks its leadership. Needs {@code
-     * barrel.p2p.jdbc.enabled=true} or a {@link io.barrel.p2p.leader.LeaseArbiter} bean.
+     * With {@link Guarantee#EXCLUSIVE}, the leader also needs a lease, so the election never has two leaders, and none
+     * while the arbiter is down. If one method asks for it, it applies to the whole election. A call that has started
+     * continues when the lease expires, unless it is {@linkplain #interrupt interrupted} or checks its leadership.
+     * Needs {@code barrel.p2p.jdbc.enabled=true} or a {@link io.barrel.p2p.leader.LeaseArbiter} bean.
      */
     Guarantee guarantee() default Guarantee.BEST_EFFORT;
 
     /**
-     * Allows this annotation on a method with {@code @Scheduled(cron = …)}. After a crash of the leader, nobody leads
-     * for some seconds, and a run that is due in that time does not take place.
+     * Allows this annotation on a method with {@code @Scheduled(cron = …)}. After a crash of the leader, there is no
+     * leader for some seconds, and a run that is due in that time is skipped.
      */
     boolean mayMissTicks() default false;
 
     /**
      * How long calls wait for a leader, such as {@code "2m"}; from {@code "0s"} to a day. The time is counted from the
-     * start of the node or the loss of the last leader. After it, calls are skipped at once, with a warning, until a node
-     * leads. A call before the node has started, as from {@code @PostConstruct}, is skipped with a warning too.
+     * start of the node or the loss of the last leader. After it, calls are skipped at once, with a warning, until a
+     * leader is elected. A call before the node has started, as from {@code @PostConstruct}, is skipped with a warning
+     * too.
      *
-     * <p>By default it is {@code barrel.p2p.claim.arrival-timeout} plus 10 s, and a method that {@code @Scheduled} calls
-     * more often than that does not wait: its next tick comes soon. {@code ${…}} and {@code #{…}} are resolved at start-up.
+     * <p>By default it is {@code barrel.p2p.claim.arrival-timeout} plus 10 s, and a method that {@code @Scheduled}
+     * calls more often than that does not wait: its next tick is due soon anyway. {@code ${…}} and {@code #{…}} are
+     * resolved at start-up.
      */
     String maxWait() default "";
 }

@@ -12,12 +12,13 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Marks a method of a bean as a listener to the broadcasts of a topic, including those of this node. The method returns nothing and is
- * called for one broadcast at a time, on a thread of the node.
+ * Marks a {@code void} method of any bean as a listener to the broadcasts of a topic, including those of this node. The
+ * method is called for one broadcast at a time, on a thread of the node.
  *
- * <p>Its parameters are any of {@link io.barrel.p2p.gossip.Broadcast}, {@code byte[]}, {@link java.nio.ByteBuffer}, {@link String} (the
- * payload as UTF-8), {@link io.barrel.p2p.wire.NodeId} (who published it), and at most one of another type, to which the {@link
- * PayloadConverter} converts the payload: by default from JSON, with the application's {@code JsonMapper}.
+ * <p>Its parameters are any of {@link io.barrel.p2p.gossip.Broadcast}, {@code byte[]}, {@link java.nio.ByteBuffer},
+ * {@link String} (the payload as UTF-8), {@link io.barrel.p2p.wire.NodeId} (the publisher), and at most one of another
+ * type, to which the {@link PayloadConverter} converts the payload: by default from JSON, with the application's
+ * {@code JsonMapper}.
  *
  * <p>A method whose only parameter is {@link io.barrel.p2p.gossip.Lagged} is called instead when another listener of the same bean and
  * topic was too slow and missed broadcasts.
@@ -37,7 +38,7 @@ import org.springframework.core.annotation.AliasFor;
 @Reflective(PayloadReflectiveProcessor.class)
 public @interface P2pListener {
 
-    /** As {@link #topic}. */
+    /** Alias for {@link #topic}. */
     @AliasFor("topic")
     String value() default "";
 

@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Maps of objects that every node holds and may write. Keys and values are written as {@link P2pTemplate} writes
- * payloads: text and bytes unchanged, other objects as JSON with the application's {@code JsonMapper}. Text that is a
- * value in a map of {@code Object} is written as a JSON string, so that it stays text. The options of a
- * map are those of {@code barrel.p2p.map.maps}. Any thread.
+ * Replicated maps of objects, which every node holds and may write. Keys and values are serialized like the payloads of
+ * {@link P2pTemplate}: text and bytes unchanged, other objects as JSON with the application's {@code JsonMapper}. Text
+ * that is a value in a map of {@code Object} is written as a JSON string, so that it stays text. The options of a map
+ * are those of {@code barrel.p2p.map.maps}. Thread-safe.
  *
  * <p><b>Values</b> are read back as their JSON has them. A field that Jackson does not write or cannot set gets its
  * default. A {@code ZonedDateTime} or {@code OffsetDateTime} keeps its instant, in the mapper's time zone. A map of
@@ -73,10 +73,11 @@ public final class P2pMaps {
     }
 
     /**
-     * A map by its name. It exists as soon as a node writes to it.
+     * Returns the map with that name. It exists as soon as a node writes to it.
      *
-     * @param keys the type of its keys: text, numbers, enums, or a class whose objects are equal to what is read from their JSON
-     * @throws IllegalArgumentException if the name cannot be used; says why
+     * @param keys the type of its keys: text, numbers, enums, or a class whose objects are equal after a round trip
+     *     through JSON
+     * @throws IllegalArgumentException if the name is not valid
      */
     public <K, V> ReplicatedMap<K, V> map(String name, Class<K> keys, Class<V> values) {
         return open(name, keys, values);

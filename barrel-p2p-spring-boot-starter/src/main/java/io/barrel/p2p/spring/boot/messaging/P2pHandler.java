@@ -13,13 +13,14 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Marks a method of a bean as the handler of messages to an address of this node. An application has one handler for each address. The
- * method is called on a thread of the node and may block: for the messages of one sender one after the other, unless {@link #ordered} is
- * false, and for several senders at the same time.
+ * Marks a method of a bean as the handler of messages to an address of this node. An application has one handler for
+ * each address. The method is called on a thread of the node and may block. Messages from one sender are handled one at
+ * a time, unless {@link #ordered} is false; messages from different senders are handled concurrently.
  *
- * <p>Its parameters are any of {@link io.barrel.p2p.messaging.Message}, {@code byte[]}, {@link java.nio.ByteBuffer}, {@link String} (the
- * payload as UTF-8), {@link io.barrel.p2p.wire.NodeId} (who sent it), and at most one of another type, to which the {@link
- * PayloadConverter} converts the payload: by default from JSON, with the application's {@code JsonMapper}.
+ * <p>Its parameters are any of {@link io.barrel.p2p.messaging.Message}, {@code byte[]}, {@link java.nio.ByteBuffer},
+ * {@link String} (the payload as UTF-8), {@link io.barrel.p2p.wire.NodeId} (the sender), and at most one of another
+ * type, to which the {@link PayloadConverter} converts the payload: by default from JSON, with the application's
+ * {@code JsonMapper}.
  *
  * <p>The return value is the reply: {@code byte[]}, {@link java.nio.ByteBuffer} and {@link String} are sent unchanged, other types as the
  * {@link PayloadWriter} writes them, by default as JSON; {@code void} is an empty reply. If the method returns a {@link
@@ -44,7 +45,7 @@ import org.springframework.core.annotation.AliasFor;
 @Reflective(PayloadReflectiveProcessor.class)
 public @interface P2pHandler {
 
-    /** As {@link #address}. */
+    /** Alias for {@link #address}. */
     @AliasFor("address")
     String value() default "";
 
@@ -53,8 +54,9 @@ public @interface P2pHandler {
     String address() default "";
 
     /**
-     * Whether the messages of one sender are handled one after the other, in the order of sending. If false, they are handled at the same
-     * time and in any order, on as many threads as {@code barrel.p2p.messaging.handler-threads} allows.
+     * Whether the messages of one sender are handled one at a time, in the order in which they were sent. If false,
+     * they are handled concurrently and in any order, on as many threads as
+     * {@code barrel.p2p.messaging.handler-threads} allows.
      */
     boolean ordered() default true;
 }

@@ -26,16 +26,18 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.ParameterizedTypeReference;
 
 /**
- * Sends objects to methods with {@link io.barrel.p2p.spring.boot.listener.P2pListener} and {@link P2pHandler}, and reads their replies. Any
- * thread; never blocks.
+ * Sends objects to methods with {@link io.barrel.p2p.spring.boot.listener.P2pListener} and {@link P2pHandler}, and
+ * reads their replies. Thread-safe; never blocks.
  *
- * <p>{@code byte[]}, {@link ByteBuffer} and {@link String} are sent unchanged, null as an empty payload; all other objects are written by
- * the {@link PayloadWriter}, by default as JSON with the application's {@code JsonMapper}. Replies are read in the same way, as the
- * requested type, by the {@link PayloadConverter}; with {@link Void} they are ignored.
+ * <p>{@code byte[]}, {@link ByteBuffer} and {@link String} are sent unchanged, null as an empty payload; all other
+ * objects are serialized by the {@link PayloadWriter}, by default as JSON with the application's {@code JsonMapper}.
+ * Replies are deserialized in the same way, as the requested type, by the {@link PayloadConverter}; with {@link Void}
+ * they are ignored.
  *
- * <p>The guarantees and failures are those of {@link Gossip} and {@link Messaging}, which the template uses. If a reply cannot be read, the
- * request fails with {@link io.barrel.p2p.spring.boot.method.PayloadException}. Each method throws {@link IllegalArgumentException} if its
- * payload cannot be written, or a topic, an address or a time is out of bounds.
+ * <p>The guarantees and failures are those of {@link Gossip} and {@link Messaging}, which the template uses. If a reply
+ * cannot be read, the request fails with {@link io.barrel.p2p.spring.boot.method.PayloadException}. Each method throws
+ * {@link IllegalArgumentException} if its payload cannot be serialized, or a topic, an address or a timeout is out of
+ * bounds.
  */
 public final class P2pTemplate {
 
@@ -82,9 +84,9 @@ public final class P2pTemplate {
     }
 
     /**
-     * As {@link #publish}, after the commit of the calling thread's transaction, so that listeners can read what it wrote; at once if there
-     * is no transaction. Reactive transactions are not bound to a thread and are not noticed. The payload is written before this method
-     * returns.
+     * As {@link #publish}, after the commit of the calling thread's transaction, so that listeners can read what it
+     * wrote; at once if there is no transaction. Reactive transactions are not bound to a thread and are not detected.
+     * The payload is serialized before this method returns.
      *
      * @return as {@link #publish}; fails with {@link java.util.concurrent.CancellationException} if the transaction is rolled back, and
      *     nothing is sent. A failure after the commit is logged, too. If it is cancelled before the commit, nothing is sent
@@ -107,7 +109,10 @@ public final class P2pTemplate {
         return ByteBuffer.wrap(RawPayload.bytes(payloads.of(payload).duplicate()));
     }
 
-    /** Sends an object and waits for the reply, for {@code barrel.p2p.messaging.request-timeout}. */
+    /**
+     * Sends an object and returns the reply asynchronously. The timeout is
+     * {@code barrel.p2p.messaging.request-timeout}.
+     */
     public <T> CompletionStage<@Nullable T> request(
             NodeId to, String address, @Nullable Object payload, Class<T> reply) {
         return request(to, address, payload, reply, timeout);
@@ -120,7 +125,8 @@ public final class P2pTemplate {
     }
 
     /**
-     * Sends an object and waits for the reply: see {@link Messaging#request(NodeId, String, ByteBuffer, Duration)}.
+     * Sends an object and returns the reply asynchronously: see
+     * {@link Messaging#request(NodeId, String, ByteBuffer, Duration)}.
      *
      * @param reply the type as which the reply is read
      * @param timeout how long to wait for it
@@ -148,13 +154,13 @@ public final class P2pTemplate {
     }
 
     /**
-     * Sends an object to every member that is not dead or left, including this one, and waits for all replies. At most 64 requests are in
-     * progress at the same time.
+     * Sends an object to every member that is neither dead nor has left, including this one, and collects all replies.
+     * At most 64 requests are in flight at a time.
      *
      * @param reply the type as which the replies are read
      * @param timeout how long to wait for all of them together
-     * @return never fails: completes, when the time is up at the latest, with the reply or the failure of each member, by name;
-     *     with an empty list while the node does not run. Cancelling it ends the requests
+     * @return never fails: completes, at the latest when the timeout expires, with the reply or the failure of each
+     *     member, by name; with an empty list while the node is not running. Cancelling it cancels the requests
      */
     public <T> CompletionStage<List<MemberReply<T>>> requestAll(
             String address, @Nullable Object payload, Class<T> reply, Duration timeout) {

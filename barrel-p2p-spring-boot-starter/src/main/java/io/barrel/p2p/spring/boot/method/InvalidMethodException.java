@@ -3,8 +3,8 @@ package io.barrel.p2p.spring.boot.method;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method, or its bean or interface, cannot be called as its annotation or a client requires. The message names the bean or interface and
- * the method, and says what is wrong and what to do.
+ * A method, or its bean or interface, cannot be called in the way that its annotation or a client requires. The message
+ * names the bean or interface and the method, and says what is wrong and what to do.
  */
 public final class InvalidMethodException extends RuntimeException {
 

@@ -5,7 +5,7 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the return values of message handlers as payloads. Called by many threads at the same time. */
+/** Serializes the return values of message handlers as payloads. Called by many threads at the same time. */
 @FunctionalInterface
 public interface PayloadWriter {
 

@@ -12,7 +12,7 @@ public final class Cron {
      * The times of a cron expression.
      *
      * @param expression as in {@link P2pScheduled#cron}
-     * @param zone the time zone in which it counts
+     * @param zone the time zone in which it is evaluated
      * @throws IllegalArgumentException if the expression is not valid
      */
     public static Recurrence of(String expression, ZoneId zone) {

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reminders about objects, which {@link ReminderListener} methods get. The objects are written as
- * {@link io.barrel.p2p.spring.boot.messaging.P2pTemplate} writes payloads: text and bytes unchanged, others as JSON with the
- * application's {@code JsonMapper}. Any thread.
+ * Schedules reminders whose payloads are objects; {@link ReminderListener} methods receive them. The objects are
+ * serialized like the payloads of {@link io.barrel.p2p.spring.boot.messaging.P2pTemplate}: text and bytes unchanged,
+ * others as JSON with the application's {@code JsonMapper}. Thread-safe.
  */
 public final class P2pReminders {
 
@@ -50,8 +50,8 @@ public final class P2pReminders {
      * As {@link Reminders#schedule}. It takes effect at once and stays after a rollback, so the first call in a transaction logs a
      * warning: see {@link #scheduleAfterCommit}.
      *
-     * @param about what the reminder is about; at most {@value Reminder#MAX_PAYLOAD} bytes when written
-     * @throws IllegalArgumentException if it cannot be written, or has too many bytes
+     * @param about the payload of the reminder; at most {@value Reminder#MAX_PAYLOAD} bytes when serialized
+     * @throws IllegalArgumentException if it cannot be serialized, or is too large
      */
     public CompletionStage<Void> schedule(String topic, String name, Reminder reminder, Object about) {
         CompletionStage<Void> result = reminders.schedule(topic, name, withPayload(reminder, about));
@@ -60,22 +60,23 @@ public final class P2pReminders {
     }
 
     /**
-     * As {@link #schedule}, after the commit of the calling thread's transaction, so that the listener can read what it wrote; at once if
-     * there is no transaction. Reactive transactions are not bound to a thread and are not noticed. The payload is written before this
-     * method returns; the delay of {@link Reminder#in} counts from the commit. The calls of one transaction take effect in their order.
+     * As {@link #schedule}, after the commit of the calling thread's transaction, so that the listener can read what it
+     * wrote; at once if there is no transaction. Reactive transactions are not bound to a thread and are not detected.
+     * The payload is serialized before this method returns; the delay of {@link Reminder#in} counts from the commit.
+     * The calls of one transaction take effect in their order.
      *
-     * <p>With {@code barrel.p2p.jdbc.enabled}, this writes a row to the outbox in the transaction, so a committed reminder fires even if the
-     * process dies in the next instant. Without it, that reminder is lost. The same holds, with a warning, in a transaction that is read-only
-     * or not one of the application's {@code DataSource}.
+     * <p>With {@code barrel.p2p.jdbc.enabled}, this writes a row to the outbox in the transaction, so a committed
+     * reminder fires even if the process dies in the next instant. Without it, that reminder is lost. It is also lost,
+     * with a warning, in a transaction that is read-only or not one of the application's {@code DataSource}.
      *
      * @return as {@link #schedule}, but with a row in the outbox it does not wait for the disk; fails with {@link java.util.concurrent.CancellationException} if the transaction is rolled back, also
      *     to an earlier savepoint, and nothing is scheduled. A failure after the commit is logged, too. If it is cancelled before the
      *     commit, nothing is scheduled. Do not wait for it within the transaction
-     * @throws IllegalArgumentException if the topic, the name or the recurrence is not valid, or the payload cannot be written or has too
-     *     many bytes
+     * @throws IllegalArgumentException if the topic, the name or the recurrence is not valid, or the payload cannot be
+     *     serialized or is too large
      * @throws io.barrel.p2p.schedule.RemindersFullException with the outbox, if the cluster has no capacity for the reminder
-     * @throws IllegalStateException with the outbox, if the node does not run. A row that cannot be written throws Spring's
-     *     {@code DataAccessException}. The commit may fail for the same two reasons
+     * @throws IllegalStateException with the outbox, if the node is not running. A row that cannot be written throws
+     *     Spring's {@code DataAccessException}. The commit may fail for the same two reasons
      */
     public CompletionStage<Void> scheduleAfterCommit(String topic, String name, Reminder reminder, Object about) {
         ReminderNames.check(topic, name);
@@ -107,7 +108,7 @@ public final class P2pReminders {
      * may still fire.
      *
      * @throws IllegalArgumentException if the topic or the name is not valid
-     * @throws IllegalStateException with the outbox, if the node does not run
+     * @throws IllegalStateException with the outbox, if the node is not running
      */
     public CompletionStage<Cancelled> cancelAfterCommit(String topic, String name) {
         ReminderNames.check(topic, name);
@@ -149,9 +150,9 @@ public final class P2pReminders {
     }
 
     /**
-     * What a reminder is about.
+     * Deserializes the payload of a reminder.
      *
-     * @throws IllegalArgumentException if it is something else than that type
+     * @throws IllegalArgumentException if the payload is not of that type
      */
     public <T> T about(ReminderStatus reminder, Class<T> type) {
         try {

@@ -11,16 +11,17 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Marks a method of a bean that handles the reminders of a topic. Each reminder comes on one of the nodes that have the
+ * Marks a method of a bean that handles the reminders of a topic. Each reminder fires on one of the nodes that have the
  * bean. An application has one such method for each topic.
  *
- * <p>The method must return nothing. Its parameters are any of {@link io.barrel.p2p.schedule.Occurrence}, {@code byte[]},
- * {@link java.nio.ByteBuffer}, {@link String} (the payload as UTF-8), and at most one of another type, to which the
- * {@link PayloadConverter} converts the payload: by default from JSON, with the application's {@code JsonMapper}.
+ * <p>The method must return {@code void}. Its parameters are any of {@link io.barrel.p2p.schedule.Occurrence},
+ * {@code byte[]}, {@link java.nio.ByteBuffer}, {@link String} (the payload as UTF-8), and at most one of another type,
+ * to which the {@link PayloadConverter} converts the payload: by default from JSON, with the application's
+ * {@code JsonMapper}.
  *
- * <p>The method is called on a thread for jobs, and may block for as long as the work takes. If it throws, or the payload
- * cannot be converted, the reminder comes again later. If its node dies, it comes on another one. If the annotation cannot
- * work on a method, the application does not start, and an
+ * <p>The method is called on a thread for jobs, and may block for as long as the work takes. If it throws, or the
+ * payload cannot be converted, the reminder is retried with backoff. If its node dies, it fires on another node. If the
+ * annotation cannot work on a method, the application does not start, and an
  * {@link io.barrel.p2p.spring.boot.method.InvalidMethodException} says why.
  */
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
@@ -29,7 +30,7 @@ import org.springframework.core.annotation.AliasFor;
 @Reflective(PayloadReflectiveProcessor.class)
 public @interface ReminderListener {
 
-    /** As {@link #topic}. */
+    /** Alias for {@link #topic}. */
     @AliasFor("topic")
     String value() default "";
 

@@ -4,34 +4,37 @@ import io.barrel.p2p.service.InstanceChoice;
 import java.time.Duration;
 
 /**
- * Creates clients of services, such as {@link P2pService} beans. A client implements an interface by calling a service on any member. This
- * object and its clients can be used by any thread. Creating a client sends nothing.
+ * Creates clients of services, such as {@link P2pService} beans. A client implements an interface by calling a service
+ * on any member. This object and its clients are thread-safe. Creating a client sends nothing.
  *
  * <p>What a method of the interface does depends on its return type:
  *
  * <ul>
  *   <li>{@link java.util.concurrent.CompletionStage} or {@link java.util.concurrent.CompletableFuture}: returns at once; completes with the
  *       result, or fails as below. Cancelling it cancels the call on the other node.
- *   <li>{@code void}: a message without a reply to {@link io.barrel.p2p.service.ServiceRegistry#cast}, the instance on this node or the
- *       nearest. Returns at once. If the message does not arrive or its handler fails, this is only logged, at debug level. If this node
- *       has not started or joined yet, a warning is logged.
- *   <li>Any other type: waits for the result. If the thread is interrupted, the method throws {@link
- *       java.util.concurrent.CancellationException} and the thread stays interrupted.
+ *   <li>{@code void}: sends a one-way message with {@link io.barrel.p2p.service.ServiceRegistry#cast}, to the instance
+ *       on this node or the nearest one. Returns at once. If the message does not arrive or its handler fails, this is
+ *       only logged, at debug level. If this node has not started or joined yet, a warning is logged.
+ *   <li>Any other type: blocks until the result arrives. If the thread is interrupted, the method throws
+ *       {@link java.util.concurrent.CancellationException} and the thread stays interrupted.
  *   <li>A {@code default} method runs locally, and may call the other methods.
  * </ul>
  *
- * <p>A call fails with {@link io.barrel.p2p.service.NoSuchServiceException}, {@link io.barrel.p2p.messaging.MessagingException}, or, if the
- * reply does not fit the return type, {@code tools.jackson.core.JacksonException}. If an argument cannot be written, the method throws that
- * at once. An exception that the method declares is thrown as the service has thrown it. Any other becomes a {@link
- * io.barrel.p2p.messaging.RemoteErrorException} with the name of its class, as does a call that the service cannot read.
+ * <p>A call fails with {@link io.barrel.p2p.service.NoSuchServiceException},
+ * {@link io.barrel.p2p.messaging.MessagingException}, or, if the reply does not fit the return type,
+ * {@code tools.jackson.core.JacksonException}. If an argument cannot be serialized, the method throws that at once. An
+ * exception that the method declares is thrown as the service has thrown it. Any other becomes a
+ * {@link io.barrel.p2p.messaging.RemoteErrorException} with the name of its class, as does a call that the service
+ * cannot read.
  *
- * <p>A call that was certainly not handled is sent to another instance. With {@link P2pRepeatable} on the method, this also happens if it
- * may have been handled: see {@link io.barrel.p2p.service.ServiceRegistry#callRepeatable}.
+ * <p>A call that was certainly not handled is retried on another instance. With {@link P2pRepeatable} on the method,
+ * this also happens if it may have been handled: see {@link io.barrel.p2p.service.ServiceRegistry#callRepeatable}.
  */
 public interface P2pClients {
 
     /**
-     * Creates a client that calls the instance on this node or the nearest one, and waits for {@code barrel.p2p.service.timeout}.
+     * Creates a client that calls the instance on this node or the nearest one, with the timeout
+     * {@code barrel.p2p.service.timeout}.
      *
      * @param type an interface
      * @param service the name of the service

@@ -12,10 +12,11 @@ import org.springframework.core.annotation.AliasFor;
  * Offers methods of a bean as a service of this node, until the application begins to stop. {@link P2pClients} call it from any member of
  * the cluster.
  *
- * <p>Arguments and results are JSON, read and written by the application's {@code JsonMapper} with the declared types of the methods. A
- * method may return a value, nothing, or a {@link java.util.concurrent.CompletionStage}, whose result is the reply. Methods are called on
- * threads of the node and may block: for the calls of one node one after the other, unless {@link #ordered} is false, and for several
- * nodes at the same time. If a method returns a stage, the next call may be handled before the stage completes.
+ * <p>Arguments and results are JSON, serialized by the application's {@code JsonMapper} with the declared types of the
+ * methods. A method may return a value, nothing, or a {@link java.util.concurrent.CompletionStage}, whose result is the
+ * reply. Methods are called on threads of the node and may block. Calls from one node run one at a time, unless
+ * {@link #ordered} is false; calls from different nodes run concurrently. If a method returns a
+ * {@code CompletionStage}, the next call may start before it completes.
  *
  * <p>Constraints of parameters, such as {@code @Valid}, are checked where the application has a Jakarta validator. If a call violates them
  * or cannot be read, or if the method throws, this is logged, and the call fails with {@link
@@ -38,7 +39,7 @@ import org.springframework.core.annotation.AliasFor;
 @Reflective(ServiceReflectiveProcessor.class)
 public @interface P2pService {
 
-    /** As {@link #name}. */
+    /** Alias for {@link #name}. */
     @AliasFor("name")
     String value() default "";
 
@@ -57,8 +58,9 @@ public @interface P2pService {
     String[] metadata() default {};
 
     /**
-     * Whether the calls of one node are handled one after the other. If false, they are handled at the same time, on as many threads as
-     * {@code barrel.p2p.messaging.handler-threads} allows: for methods that block, such as those that ask a database.
+     * Whether calls from one node run one at a time. If false, they run concurrently, on as many threads as
+     * {@code barrel.p2p.messaging.handler-threads} allows. Use that for methods that block, such as those that query a
+     * database.
      */
     boolean ordered() default true;
 }

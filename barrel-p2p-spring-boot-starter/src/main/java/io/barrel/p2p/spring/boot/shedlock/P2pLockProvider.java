@@ -25,10 +25,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Provides ShedLock's locks without a lock table. Any node gets a free lock. The leader of the election {@code
- * shedlock:<name>} decides, and the others ask it. Until when a lock is held is replicated and on disk, so a lock outlasts
- * the node that has it, and a restart of all nodes. {@code lockAtMostFor} and {@code lockAtLeastFor} count from the moment
- * at which the lock is taken.
+ * Provides ShedLock's locks without a lock table. Any node can acquire a free lock. The leader of the election
+ * {@code shedlock:<name>} decides, and the others ask it. The expiry time of a lock is replicated and stored on disk,
+ * so a lock survives the node that holds it, and a restart of all nodes. {@code lockAtMostFor} and
+ * {@code lockAtLeastFor} count from the moment at which the lock is acquired.
  *
  * <p>A call from Spring's scheduler is also refused if the scheduler of another node has run the same tick, even without
  * {@code lockAtLeastFor}.
@@ -39,7 +39,7 @@ import org.springframework.util.function.SingletonSupplier;
  *
  * <p>Locks have the guarantee {@link io.barrel.p2p.leader.Guarantee#BEST_EFFORT}: in a network partition, each side may
  * have a holder. With {@code barrel.p2p.shedlock.guarantee=exclusive}, a lock also needs a lease, so there is never a
- * second holder before {@code lockAtMostFor} is over, and none while the arbiter is down. Any thread.
+ * second holder before {@code lockAtMostFor} has elapsed, and none while the arbiter is down. Thread-safe.
  */
 public final class P2pLockProvider implements ExtensibleLockProvider, AutoCloseable {
 
@@ -63,11 +63,11 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
     }
 
     /**
-     * Takes a lock if it is free. Before the first start of the node, it waits up to 30 s for that.
+     * Acquires a lock if it is free. Before the first start of the node, it waits up to 30 s for that.
      *
-     * @return the lock; empty if it cannot be taken or the thread is interrupted, so that the task is skipped
-     * @throws LockException if the node does not start in time, or cannot because this thread is creating a bean; if 1,000
-     *     other locks are taken on this node; or if the cluster has no room for the lock
+     * @return the lock; empty if it cannot be acquired or the thread is interrupted, so that the task is skipped
+     * @throws LockException if the node does not start in time, or cannot because this thread is creating a bean; if
+     *     1,000 other locks are held on this node; or if the cluster has no room for the lock
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
@@ -209,7 +209,7 @@ public final class P2pLockProvider implements ExtensibleLockProvider, AutoClosea
         }
     }
 
-    /** Leaves the elections of free locks and allows no more locks. Locks that are taken can still be unlocked. */
+    /** Leaves the elections of free locks and allows no more locks. Locks that are held can still be unlocked. */
     @Override
     public void close() {
         shut();
