@@ -52,8 +52,8 @@ public interface Schedules {
     }
 
     /**
-     * Runs a job once, on one of its nodes, even if it is paused. Its next tick stays as it is; a fixed delay counts
-     * from the end of this run. If an attempt is pending, that one begins now;
+     * Runs a job once, on one of its nodes, even if it is paused; its retries then wait for {@link #resume}. Its next
+     * tick stays as it is; a fixed delay counts from the end of this run. If an attempt is pending, that one begins now;
      * if a tick is due within a second, that tick is the run. Any node may be asked.
      *
      * @return completes when the request is on the disk of this node and is being replicated, not when the job has run.

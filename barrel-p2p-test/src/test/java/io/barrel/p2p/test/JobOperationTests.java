@@ -94,6 +94,28 @@ class JobOperationTests {
     }
 
     @Test
+    void pausedJobThatFailsGetsOneAttemptForEachRequest() {
+        have(60, occurrence -> {
+            throw new IllegalStateException("still broken");
+        });
+        nodes.await(nodes.at(OPERATOR).jobs.pause("job"));
+        nodes.advance(1);
+        nodes.runs.clear();
+
+        for (int requests = 1; requests <= 2; requests++) {
+            nodes.await(nodes.at(OPERATOR).jobs.runNow("job"));
+            nodes.advance(30);
+            assertThat(nodes.runs).hasSize(requests);
+            assertThat(nodes.at(OPERATOR).job().next()).isEmpty();
+        }
+
+        long tick = nodes.lastRun().tick();
+        nodes.await(nodes.at(OPERATOR).jobs.resume("job"));
+        nodes.advance(1);
+        assertThat(nodes.runs).extracting(Run::tick).containsExactly(tick, tick, tick);
+    }
+
+    @Test
     void pauseOutlastsANewDefinition() {
         have(2, occurrence -> {});
         nodes.await(nodes.at(0).jobs.pause("job"));

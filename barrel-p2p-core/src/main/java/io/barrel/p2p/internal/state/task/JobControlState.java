@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param paused whether an operator has paused the job
  * @param pauseChangedAt when it was last paused or resumed
- * @param requested the occurrence that an operator has asked for; it runs even if the job is paused
+ * @param requested the occurrence that an operator has asked for; it gets one attempt even if the job is paused
  * @param off whether the job is turned off on all nodes
  * @param partlyOffAt when it was last seen to run beside nodes that have had it turned off for long
  * @param previousRecurrence the recurrence before the present one, while it has ticks that have neither run nor been counted

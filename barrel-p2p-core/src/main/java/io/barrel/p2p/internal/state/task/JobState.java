@@ -362,7 +362,9 @@ public record JobState(
                     yield abandoned(by, result.error(), now);
                 }
                 JobRun failed = run(by, now, result.error(), false);
-                yield withRetry(occurrence.attempt(), occurrence.deaths(), now + retryMillis(), failed, failed);
+                // An operator's request lifts a pause for one attempt only.
+                yield withRetry(occurrence.attempt(), occurrence.deaths(), now + retryMillis(), failed, failed)
+                        .with(control.paused() ? control.withRequested(0) : control);
             }
         };
     }
