@@ -2,11 +2,14 @@ package io.barrel.p2p.spring.boot.actuate;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.NodeFailure;
+import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
+import java.time.Instant;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 
@@ -24,6 +27,7 @@ final class ProblemContributor implements EndpointContributor {
     public void contribute(EndpointOperations endpoint) {
         endpoint.section("problems", () -> ProblemsDescriptor.of(endpoint.problems()));
         endpoint.check(this::stateProblems);
+        endpoint.check(() -> node.node().stream().flatMap(ProblemContributor::joinProblems));
         endpoint.check(this::storeProblems);
     }
 
@@ -54,6 +58,27 @@ final class ProblemContributor implements EndpointContributor {
                         "Check that the other nodes are running, and that UDP passes between them and this one."));
             case JOINING, ALONE, JOINED, LEFT -> Stream.empty();
         };
+    }
+
+    /** A node whose peers were shut down is expected to find nobody. */
+    private static Stream<Problem> joinProblems(NodeInfo info) {
+        JoinAttempts attempts = info.attempts();
+        if (info.state() != NodeState.JOINING
+                || attempts.reasons().isEmpty()
+                || (info.departedPeers() > 0 && attempts.refused() == 0)
+                || info.stateSince().plus(Problem.GRACE_PERIOD).isAfter(Instant.now())) {
+            return Stream.empty();
+        }
+        String reasons = attempts.reasons().entrySet().stream()
+                .map(reason -> reason.getKey() + ": " + reason.getValue())
+                .collect(Collectors.joining("; "));
+        return Stream.of(Problem.warning(
+                "not_joined",
+                "views",
+                null,
+                "This node has not joined a cluster, and keeps trying. " + reasons,
+                "Check barrel.p2p.contact-nodes, the cookie, and that UDP passes. This is normal for the first node"
+                        + " until a second one starts."));
     }
 
     private Stream<Problem> storeProblems() {

@@ -117,6 +117,7 @@ class DrawingIT extends InBrowserTest {
     @CsvSource({
         "store_failing, store, replication",
         "not_synchronized, sync, replication",
+        "not_joined, views, connections",
         "node_isolated, views, connections",
         "node_stopped, node, members"
     })

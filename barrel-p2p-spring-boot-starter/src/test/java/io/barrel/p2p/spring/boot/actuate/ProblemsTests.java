@@ -72,6 +72,7 @@ class ProblemsTests {
         mock.reset();
         mock.sync.state = SyncState.SYNCHRONIZED;
         mock.attempts = JoinAttempts.NONE;
+        mock.departedPeers = 0;
         job = mock.leaders.schedules.jobs().get(0);
         topic = mock.leaders.reminders.status("trial-ends");
         group = mock.leaders.shards.groups().get(0);
@@ -209,6 +210,22 @@ class ProblemsTests {
 
         mock.sync.state = SyncState.FULL;
         assertThat(found()).containsExactly("error not_synchronized sync");
+    }
+
+    @Test
+    void nodeThatReachesNoneOfItsSeedNodesSaysSoAfterTheGracePeriod() {
+        mock.become(NodeState.JOINING);
+        assertThat(found()).as("no seed node but itself").isEmpty();
+
+        mock.attempts = new JoinAttempts(1, 0, Map.of("h:1", "nothing answers"));
+        assertThat(found()).containsExactly("warning not_joined views");
+
+        mock.departedPeers = 1;
+        assertThat(found()).as("the others were shut down").isEmpty();
+
+        mock.departedPeers = 0;
+        haveJustStarted();
+        assertThat(found()).isEmpty();
     }
 
     @Test

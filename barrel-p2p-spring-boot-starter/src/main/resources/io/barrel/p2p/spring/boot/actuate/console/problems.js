@@ -18,6 +18,7 @@ const TITLES = {
     not_synchronized: "Not synchronized",
     evictions_local: "Evictions stay local",
     name_conflict: "Name conflict",
+    not_joined: "Not joined",
     node_stopped: "Node stopped",
     node_isolated: "Node isolated",
 };
