@@ -202,7 +202,8 @@ class QuicTransportTests {
                 a.link(b);
                 c.link(a);
                 assertThat(a.links).hasSize(2);
-                assertThat(FileDescriptors.udpSockets() - before).isEqualTo(1);
+                // Each new link also opens a socket for a moment, to probe the peer's port.
+                await().until(() -> FileDescriptors.udpSockets() - before == 1);
             }
             await().until(() -> FileDescriptors.udpSockets() == before);
         }
