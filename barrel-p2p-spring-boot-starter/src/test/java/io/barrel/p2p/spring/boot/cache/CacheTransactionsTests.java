@@ -13,9 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.event.TransactionalApplicationListener;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -104,6 +107,22 @@ class CacheTransactionsTests {
                 .extracting(CachesDescriptor.Cached::entries)
                 .containsExactly(0L);
         assertThat(there.get("plum")).isNull();
+    }
+
+    @Test
+    void transactionalEventListenerEvictsOnlyAfterACommit() {
+        ApplicationListener<PayloadApplicationEvent<String>> listener =
+                TransactionalApplicationListener.forPayload(key -> here().evict(key));
+        there.get("apple", () -> "old");
+
+        inTransaction(status -> {
+            listener.onApplicationEvent(new PayloadApplicationEvent<>(this, "apple"));
+            status.setRollbackOnly();
+        });
+        assertThat(there.get("apple")).isNotNull();
+
+        inTransaction(status -> listener.onApplicationEvent(new PayloadApplicationEvent<>(this, "apple")));
+        assertThat(there.get("apple")).isNull();
     }
 
     @Test
