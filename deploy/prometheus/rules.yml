@@ -17,7 +17,7 @@ groups:
           severity: warning
         annotations:
           summary: "Handshakes of {{ $labels.instance }} keep failing"
-          description: "{{ $value | humanize }} handshakes per second have failed for ten minutes: a peer has another key, another cookie or a wrong clock, or somebody tries to get in."
+          description: "{{ $value | humanize }} handshakes per second have failed for ten minutes: a peer has another key, another cookie or a wrong clock, or somebody is trying to break in."
           runbook: docs/how-to/monitoring.md#barrelp2pauthfailures
 
       - alert: BarrelP2pPeersLost
@@ -113,8 +113,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Nobody leads an election of {{ $labels.job }}"
-          description: "{{ $value | humanize }} elections have had candidates and no leader for two minutes: what their leaders do is not done."
+          summary: "No leader for an election of {{ $labels.job }}"
+          description: "{{ $value | humanize }} elections have had candidates and no leader for two minutes."
           runbook: docs/how-to/monitoring.md#barrelp2pnoleader
 
       - alert: BarrelP2pLeaseUnavailable
@@ -124,7 +124,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Nodes of {{ $labels.job }} do not reach the arbiter of their leases"
+          summary: "Nodes of {{ $labels.job }} cannot reach their lease database"
           description: "Requests for leases have failed for three minutes: exclusive leaders, jobs and locks work only on nodes that reach it."
           runbook: docs/how-to/monitoring.md#barrelp2pleaseunavailable
 
@@ -179,8 +179,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Reminders of {{ $labels.job }} do not come"
-          description: "{{ $value | humanize }} reminders should have come more than a minute ago."
+          summary: "Reminders of {{ $labels.job }} are overdue"
+          description: "{{ $value | humanize }} reminders are more than a minute late."
           runbook: docs/how-to/monitoring.md#barrelp2premindersoverdue
 
       - alert: BarrelP2pStoreFailing
@@ -204,7 +204,7 @@ groups:
           severity: warning
         annotations:
           summary: "No node of {{ $labels.job }} has the code of some jobs"
-          description: "{{ $value | humanize }} jobs do not run, because no node that runs has them."
+          description: "{{ $value | humanize }} jobs do not run, because no running node has them."
           runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
 
       - alert: BarrelP2pNotSynchronized
@@ -214,7 +214,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is not synchronized"
-          description: "For ten minutes it has not had the cluster's maps, reminders and jobs: it fires no reminders and begins no jobs."
+          description: "For ten minutes it has not had the cluster's maps, reminders and jobs: it fires no reminders and starts no jobs."
           runbook: docs/how-to/monitoring.md#barrelp2pnotsynchronized
 
       - alert: BarrelP2pDataDoesNotFit
@@ -223,8 +223,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "The cluster's data do not fit into {{ $labels.instance }}"
-          description: "Its heap cannot hold the maps and reminders of the cluster: it stays unsynchronized and takes no hand-over."
+          summary: "The cluster's data does not fit into {{ $labels.instance }}"
+          description: "Its heap cannot hold the maps and reminders of the cluster: it stays unsynchronized and accepts no hand-over."
           runbook: docs/how-to/monitoring.md#barrelp2pdatadoesnotfit
 
       - alert: BarrelP2pEntriesSetAside
@@ -236,5 +236,5 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has set entries aside"
-          description: "It was down for longer than its peers remember removals, and has set aside the entries that they lack."
+          description: "It was down for longer than its peers keep tombstones, and has set aside the entries that they lack."
           runbook: docs/how-to/monitoring.md#barrelp2pentriessetaside

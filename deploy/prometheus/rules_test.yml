@@ -24,7 +24,7 @@ tests:
           - exp_labels: { severity: warning, job: p2p, instance: a }
             exp_annotations:
               summary: Handshakes of a keep failing
-              description: "50m handshakes per second have failed for ten minutes: a peer has another key, another cookie or a wrong clock, or somebody tries to get in."
+              description: "50m handshakes per second have failed for ten minutes: a peer has another key, another cookie or a wrong clock, or somebody is trying to break in."
               runbook: docs/how-to/monitoring.md#barrelp2pauthfailures
 
   - name: peers that stop answering, and peers that leave
@@ -287,8 +287,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: p2p }
             exp_annotations:
-              summary: Nobody leads an election of p2p
-              description: "1 elections have had candidates and no leader for two minutes: what their leaders do is not done."
+              summary: No leader for an election of p2p
+              description: "1 elections have had candidates and no leader for two minutes."
               runbook: docs/how-to/monitoring.md#barrelp2pnoleader
 
   - name: one failed request for a lease, and then an outage of the arbiter
@@ -305,7 +305,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: p2p }
             exp_annotations:
-              summary: Nodes of p2p do not reach the arbiter of their leases
+              summary: Nodes of p2p cannot reach their lease database
               description: "Requests for leases have failed for three minutes: exclusive leaders, jobs and locks work only on nodes that reach it."
               runbook: docs/how-to/monitoring.md#barrelp2pleaseunavailable
 
@@ -384,8 +384,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: p2p }
             exp_annotations:
-              summary: Reminders of p2p do not come
-              description: "7 reminders should have come more than a minute ago."
+              summary: Reminders of p2p are overdue
+              description: "7 reminders are more than a minute late."
               runbook: docs/how-to/monitoring.md#barrelp2premindersoverdue
 
   - name: a disk that is full for half an hour
@@ -466,7 +466,7 @@ tests:
           - exp_labels: { severity: warning, job: p2p }
             exp_annotations:
               summary: No node of p2p has the code of some jobs
-              description: "1 jobs do not run, because no node that runs has them."
+              description: "1 jobs do not run, because no running node has them."
               runbook: docs/how-to/monitoring.md#barrelp2pjobunattended
       - eval_time: 26h
         alertname: BarrelP2pJobUnattended
@@ -487,7 +487,7 @@ tests:
           - exp_labels: { severity: warning, job: p2p, instance: a }
             exp_annotations:
               summary: "a is not synchronized"
-              description: "For ten minutes it has not had the cluster's maps, reminders and jobs: it fires no reminders and begins no jobs."
+              description: "For ten minutes it has not had the cluster's maps, reminders and jobs: it fires no reminders and starts no jobs."
               runbook: docs/how-to/monitoring.md#barrelp2pnotsynchronized
       - eval_time: 25m
         alertname: BarrelP2pNotSynchronized
@@ -507,8 +507,8 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: p2p, instance: a }
             exp_annotations:
-              summary: "The cluster's data do not fit into a"
-              description: "Its heap cannot hold the maps and reminders of the cluster: it stays unsynchronized and takes no hand-over."
+              summary: "The cluster's data does not fit into a"
+              description: "Its heap cannot hold the maps and reminders of the cluster: it stays unsynchronized and accepts no hand-over."
               runbook: docs/how-to/monitoring.md#barrelp2pdatadoesnotfit
       - eval_time: 25m
         alertname: BarrelP2pDataDoesNotFit
@@ -529,7 +529,7 @@ tests:
           - exp_labels: { severity: warning, job: p2p, instance: a }
             exp_annotations:
               summary: "a has set entries aside"
-              description: "It was down for longer than its peers remember removals, and has set aside the entries that they lack."
+              description: "It was down for longer than its peers keep tombstones, and has set aside the entries that they lack."
               runbook: docs/how-to/monitoring.md#barrelp2pentriessetaside
       - eval_time: 100m
         alertname: BarrelP2pEntriesSetAside

@@ -192,6 +192,10 @@ class ExportTests extends BackupsTest {
         ImportResult many = importLines(node, "x\n".repeat(1_500), OVERWRITE);
         assertThat(many.refused()).isEqualTo(1_500);
         assertThat(many.refusals()).hasSize(ImportResult.MAX_REFUSALS);
+
+        assertThat(importLines(node, "SQLite format 3\0", OVERWRITE).refusals())
+                .singleElement()
+                .satisfies(refusal -> assertThat(refusal.reason()).startsWith("This is a backup, not an export"));
     }
 
     @Test

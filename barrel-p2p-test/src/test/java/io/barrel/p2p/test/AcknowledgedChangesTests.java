@@ -283,7 +283,7 @@ class AcknowledgedChangesTests {
         Duration before = cluster.now();
 
         assertThat(warningsOf(() -> one.p2p().stop(Duration.ofSeconds(2))))
-                .anyMatch(line -> line.contains("without a hand-over") && line.contains("7 keys of maps"));
+                .anyMatch(line -> line.contains("without a hand-over") && line.contains("7 map entries"));
         assertThat(cluster.now().minus(before)).isLessThan(Duration.ofSeconds(4));
     }
 

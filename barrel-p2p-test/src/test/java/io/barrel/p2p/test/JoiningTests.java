@@ -129,7 +129,7 @@ class JoiningTests {
 
         start(node(C, hub), hub);
         advance(15);
-        assertThat(lines(Level.INFO)).contains("Joined cluster default through c@test: 2 members");
+        assertThat(lines(Level.INFO)).contains("Joined cluster default through c@test: 2 members now");
         assertThat(a.node().orElseThrow().attempts()).isEqualTo(JoinAttempts.NONE);
     }
 
@@ -177,7 +177,7 @@ class JoiningTests {
 
         assertThat(lines(Level.WARN)).isEmpty();
         assertThat(lines(Level.INFO))
-                .containsOnlyOnce("b@test runs alone since its peers have left, and keeps looking for others");
+                .containsOnlyOnce("b@test runs alone since its peers have stopped, and keeps looking for others");
     }
 
     @Test

@@ -52,11 +52,11 @@ class LogOfAClusterTests {
 
             assertThat(logLines(cluster.node(0)))
                     .containsExactly(
-                            "Joined: 6 members",
-                            "failed: 3 members",
-                            "came back: 6 members",
-                            "failed: 5 members",
-                            "came back: 6 members");
+                            "Joined: 6 members now",
+                            "failed: 3 members now",
+                            "came back: 6 members now",
+                            "failed: 5 members now",
+                            "came back: 6 members now");
         }
     }
 

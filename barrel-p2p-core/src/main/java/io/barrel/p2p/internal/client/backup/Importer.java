@@ -68,6 +68,10 @@ final class Importer {
     }
 
     private static JsonLine parse(String json) {
+        if (json.startsWith("SQLite format 3")) {
+            throw new IllegalArgumentException(
+                    "This is a backup, not an export: copy it into the store directory, and import it by file name");
+        }
         if (json.length() > MAX_LINE) {
             throw new IllegalArgumentException("It has more than " + MAX_LINE + " characters");
         }

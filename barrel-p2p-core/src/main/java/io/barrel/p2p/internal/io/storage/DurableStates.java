@@ -43,8 +43,8 @@ public record DurableStates(SyncView maps, SyncView reminders) {
 
     /** How much they hold, as a part of a sentence. */
     public String counts() {
-        return (maps.entries() - maps.tombstones()) + " keys of maps, " + (reminders.entries() - reminders.tombstones())
-                + " reminders and jobs, and " + sum(SyncView::tombstones) + " removals";
+        return (maps.entries() - maps.tombstones()) + " map entries, " + (reminders.entries() - reminders.tombstones())
+                + " reminders and jobs, and " + sum(SyncView::tombstones) + " tombstones";
     }
 
     /** The sum of one of their numbers. */

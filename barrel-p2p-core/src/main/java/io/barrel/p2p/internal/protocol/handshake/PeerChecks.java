@@ -184,7 +184,7 @@ record PeerChecks(LocalAuthContext local) {
         return forked
                 ? "the succession it offers branches off from an old key that the pinned one has already replaced:"
                         + " somebody else may have that old key"
-                : "if it was rotated, pin the new key";
+                : "if that node rotated its key or lost its data directory, pin the new key";
     }
 
     private void firstUse(AuthMessage.Hello peer) {

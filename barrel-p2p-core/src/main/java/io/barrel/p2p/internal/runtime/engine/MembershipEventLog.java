@@ -183,7 +183,7 @@ final class MembershipEventLog {
     }
 
     private String members() {
-        return members == 1 ? "1 member" : members + " members";
+        return members == 1 ? "1 member now" : members + " members now";
     }
 
     private static String names(List<NodeId> members) {

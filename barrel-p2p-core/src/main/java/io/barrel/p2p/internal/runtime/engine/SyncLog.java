@@ -127,7 +127,7 @@ final class SyncLog {
             log.atInfo()
                     .addKeyValue("node", self)
                     .log(
-                            "No other node takes over: {} are in the database",
+                            "No hand-over is needed: {} are in the database",
                             durableStates.get().counts());
         }
     }

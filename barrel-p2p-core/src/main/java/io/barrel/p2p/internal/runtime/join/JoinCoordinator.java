@@ -97,7 +97,7 @@ public final class JoinCoordinator {
      * The state of the node has changed.
      *
      * @param seeking whether it has no neighbour and looks for one
-     * @param peersLeft whether its last neighbours have left gracefully
+     * @param peersLeft whether its last neighbours have left or terminated
      * @param active whether a node is an active peer
      * @param views its views, for those whose joins have succeeded
      */

@@ -44,7 +44,7 @@ final class JoinProgressLog {
         this.attempts = attempts;
     }
 
-    /** Whether the node has no neighbour and looks for one, and whether its last neighbours have left gracefully. */
+    /** Whether the node has no neighbour and looks for one, and whether its last neighbours have left or terminated. */
     void onStateChange(boolean seeking, boolean peersLeft) {
         this.peersLeft = peersLeft;
         if (seeking && next == null) {
@@ -63,7 +63,7 @@ final class JoinProgressLog {
             if (delay == FIRST_DELAY) {
                 log.atInfo()
                         .addKeyValue("node", self)
-                        .log("{} runs alone since its peers have left, and keeps looking for others", self);
+                        .log("{} runs alone since its peers have stopped, and keeps looking for others", self);
             }
         } else if (!tried.isEmpty()) {
             String time = DurationText.of(Duration.ofSeconds((loop.now() - since) / 1_000));

@@ -50,7 +50,7 @@ class MembershipEventLogTests {
 
         loop.advance(MembershipEventLog.BATCH_MILLIS / 2);
 
-        assertThat(info()).containsExactly("Joined cluster orders through b@test: 3 members");
+        assertThat(info()).containsExactly("Joined cluster orders through b@test: 3 members now");
     }
 
     @Test
@@ -63,10 +63,10 @@ class MembershipEventLogTests {
 
         assertThat(info())
                 .containsExactly(
-                        "b@test joined: 3 members",
-                        "b@test left: 3 members",
-                        "b@test came back: 3 members",
-                        "b@test failed: 1 member");
+                        "b@test joined: 3 members now",
+                        "b@test left: 3 members now",
+                        "b@test came back: 3 members now",
+                        "b@test failed: 1 member now");
     }
 
     @Test
@@ -74,7 +74,7 @@ class MembershipEventLogTests {
         publish(new MemberUp(B, 1));
         publish(new MemberDown(B, 1, true, null, null), new MemberUp(B, 2));
 
-        assertThat(info()).containsExactly("b@test joined: 3 members", "b@test came back: 3 members");
+        assertThat(info()).containsExactly("b@test joined: 3 members now", "b@test came back: 3 members now");
     }
 
     @Test
@@ -82,7 +82,7 @@ class MembershipEventLogTests {
         publish(new MemberUp(B, 1));
         publish(new MemberDown(B, 1, false, C, SuspicionReason.LINK_LOST), new MemberUp(B, 2));
 
-        assertThat(info()).containsExactly("b@test joined: 3 members");
+        assertThat(info()).containsExactly("b@test joined: 3 members now");
     }
 
     @Test
@@ -95,9 +95,9 @@ class MembershipEventLogTests {
 
         assertThat(info())
                 .containsExactly(
-                        "b@test, c@test joined: 3 members",
-                        "b@test, c@test failed: 3 members",
-                        "b@test, c@test came back: 3 members");
+                        "b@test, c@test joined: 3 members now",
+                        "b@test, c@test failed: 3 members now",
+                        "b@test, c@test came back: 3 members now");
     }
 
     @Test
@@ -109,7 +109,7 @@ class MembershipEventLogTests {
         assertThat(info())
                 .containsExactly(
                         "n101@test, n102@test, n103@test, n104@test, n105@test, n106@test, n107@test, n108@test"
-                                + " and 92 more joined: 3 members");
+                                + " and 92 more joined: 3 members now");
     }
 
     @Test
@@ -117,7 +117,8 @@ class MembershipEventLogTests {
         publish(new MemberDown(B, 1, true, null, null), new MemberUp(C, 1), new MemberDown(D, 1, true, null, null));
 
         assertThat(info())
-                .containsExactly("b@test left: 3 members", "c@test joined: 3 members", "d@test left: 3 members");
+                .containsExactly(
+                        "b@test left: 3 members now", "c@test joined: 3 members now", "d@test left: 3 members now");
     }
 
     @Test
@@ -129,7 +130,7 @@ class MembershipEventLogTests {
         assertThat(info())
                 .containsExactly(
                         "c@test was revoked by b@test: laptop stolen",
-                        "b@test joined: 3 members",
+                        "b@test joined: 3 members now",
                         "Left cluster orders");
         loop.advance(MembershipEventLog.BATCH_MILLIS);
         assertThat(info()).hasSize(3);

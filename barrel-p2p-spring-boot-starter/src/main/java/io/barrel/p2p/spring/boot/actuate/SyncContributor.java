@@ -47,7 +47,8 @@ final class SyncContributor implements EndpointContributor {
         }
         if (info.attempts().refused() > 0) {
             return warning(
-                    "its contacts refuse it", "Its log says why. Compare its cookie, keys and clock with theirs.");
+                    "authentication with its seed nodes fails",
+                    "Its log says why. Compare its cookie, keys and clock with theirs.");
         }
         if (info.stateSince().plus(GRACE_PERIOD).isAfter(Instant.now())) {
             return Stream.empty();

@@ -281,7 +281,7 @@ class P2pMapsTests {
         ReplicatedMap<Rule, String> rules = maps.map("by-rule", Rule.class, String.class);
         done(rules.put(new Above(SECRET), "v"));
         assertThat(output)
-                .containsOnlyOnce("A key of the map by-rule cannot be read")
+                .containsOnlyOnce("A key of the map by-rule cannot be deserialized")
                 .doesNotContain(SECRET);
         assertThat(rules.get(new Above(SECRET))).contains("v");
     }
@@ -293,7 +293,9 @@ class P2pMapsTests {
         assertThat(maps.map("tokens", Seat.class, Seat.class).snapshot()).isEmpty();
         assertThat(maps.map("logins", Seat.class, Seat.class).snapshot()).isEmpty();
         assertThat(output)
-                .contains("A value of the map tokens cannot be read", "A key of the map logins cannot be read")
+                .contains(
+                        "A value of the map tokens cannot be deserialized",
+                        "A key of the map logins cannot be deserialized")
                 .doesNotContain(SECRET);
     }
 

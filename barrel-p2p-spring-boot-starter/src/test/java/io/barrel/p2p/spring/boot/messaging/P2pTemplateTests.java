@@ -140,7 +140,7 @@ class P2pTemplateTests {
                 .failsWithin(TIMEOUT)
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(PayloadException.class)
-                .withMessageContaining("the reply is not a " + Price.class.getTypeName()));
+                .withMessageContaining("the reply cannot be deserialized as " + Price.class.getTypeName()));
     }
 
     @Test

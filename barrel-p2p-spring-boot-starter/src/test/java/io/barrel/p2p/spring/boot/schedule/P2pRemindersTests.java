@@ -87,6 +87,6 @@ class P2pRemindersTests {
         assertThat(typed.about(reminder, String.class)).isEqualTo("alice");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> typed.about(reminder, Integer.class))
-                .withMessageContaining("the reminder is not a java.lang.Integer");
+                .withMessageContaining("the reminder cannot be deserialized as java.lang.Integer");
     }
 }

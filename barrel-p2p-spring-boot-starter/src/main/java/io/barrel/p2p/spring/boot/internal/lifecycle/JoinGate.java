@@ -94,7 +94,7 @@ public final class JoinGate implements DisposableBean {
             NodeInfo info = node.node().orElse(null);
             JoinOutcome outcome = info == null ? JoinOutcome.PENDING : outcome(info, sinceRefusal, true);
             if (outcome == JoinOutcome.CLEAR) {
-                log.atInfo().log("This node is no longer refused: the application may become ready");
+                log.atInfo().log("Authentication no longer fails: the application may become ready");
                 readiness.release();
                 return;
             }
@@ -102,7 +102,7 @@ public final class JoinGate implements DisposableBean {
                 sinceError = Duration.ZERO;
                 log.atError()
                         .log(
-                                "The application does not become ready: its contacts refuse this node, and serving"
+                                "The application does not become ready: authentication with its seed nodes fails, and serving"
                                         + " without them would cause a split-brain: {}",
                                 info.attempts().reasons());
             }

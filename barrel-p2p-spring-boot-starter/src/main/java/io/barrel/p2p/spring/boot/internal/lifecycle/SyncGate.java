@@ -93,15 +93,15 @@ public final class SyncGate {
             } else if (mayAbandon && waited.compareTo(SILENCE) >= 0 && !isCatchingUp()) {
                 log.atWarn()
                         .log(
-                                "No contact has answered for {} s: runners start without the cluster's maps,"
-                                        + " reminders and jobs. The application is ready when a peer has sent them,"
-                                        + " or after barrel.p2p.claim.arrival-timeout without them. This is normal"
-                                        + " for the first node of a cluster",
+                                "No contact has answered for {} s: ApplicationRunner beans run without the cluster's"
+                                        + " maps, reminders and jobs. The application is ready when a peer has sent"
+                                        + " them, or after barrel.p2p.claim.arrival-timeout without them. This is"
+                                        + " normal for the first node of a cluster",
                                 SILENCE.toSeconds());
                 return;
             } else if (waited.toMillis() % PROGRESS_PERIOD.toMillis() == 0) {
                 log.atInfo().log(
-                        "Waiting for the cluster's maps, reminders and jobs: {}, {} of {} entries",
+                        "Waiting for the cluster's maps, reminders and jobs (state {}; this node has {} entries, and expects {})",
                         status.state().word(),
                         status.entries(),
                         status.expectedEntries());
@@ -123,8 +123,8 @@ public final class SyncGate {
         return node.node()
                 .map(NodeInfo::attempts)
                 .filter(attempts -> attempts.refused() > 0)
-                .map(attempts -> "This node is refused, so it cannot get the maps, reminders and jobs of its cluster: "
-                        + attempts.reasons());
+                .map(attempts -> "Authentication with its seed nodes fails, so it cannot load the maps, reminders and"
+                        + " jobs of its cluster: " + attempts.reasons());
     }
 
     private Optional<String> databaseProblem() {

@@ -71,7 +71,7 @@ public final class TypedPayloads {
         try {
             return converter.convert(payload, type);
         } catch (IOException | RuntimeException e) {
-            throw new PayloadException(what + " is not a " + type.getTypeName(), e);
+            throw new PayloadException(what + " cannot be deserialized as " + type.getTypeName(), e);
         }
     }
 }

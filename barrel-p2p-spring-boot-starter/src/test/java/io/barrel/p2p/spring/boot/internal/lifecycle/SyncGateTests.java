@@ -56,7 +56,9 @@ class SyncGateTests {
         run(User.class);
 
         assertThat(steps).containsExactly("CORRECT 0", "runner 45", "ready 45", "ACCEPTING_TRAFFIC 45");
-        assertThat(output).contains("synchronizing, 10 of 40 entries").doesNotContain("No contact");
+        assertThat(output)
+                .contains("synchronizing; this node has 10 entries, and expects 40")
+                .doesNotContain("No contact");
     }
 
     @Test
