@@ -274,6 +274,11 @@ public final class RosterReplica {
         return linked != null && held != null && store.isFormer(linked, held.incarnation());
     }
 
+    private boolean isLinkedToLaterIncarnation(MemberEntry member) {
+        Long linked = linkIncarnations.get(member.node());
+        return linked != null && store.isFormer(member.incarnation(), linked);
+    }
+
     private void onLinked(NodeId peer, long incarnation) {
         linkIncarnations.remove(peer);
         linkIncarnations.put(peer, incarnation);
@@ -293,7 +298,10 @@ public final class RosterReplica {
             return;
         }
         if (reached || context.links().isLinked(node)) {
-            suspicionProtocol.onReached(node, now);
+            // If it has restarted, the process that was presumed dead is dead: only the new entry shows it alive.
+            if (!isLinkedToLaterIncarnation(member)) {
+                suspicionProtocol.onReached(node, now);
+            }
             if (partOfWave) {
                 store.handle(new ReplicaInput.SyncWith(node), now);
                 effects.emit(new RosterOutput.MemberReached(new Peer(node, member.address())));

@@ -226,6 +226,23 @@ class RosterLifecycleTests extends RosterFixture {
     }
 
     @Test
+    void presumedDeadMemberThatHasRestartedIsUpOnlyWithItsNewIncarnation() {
+        know();
+        isolate();
+        self.lose(X);
+        millis(5_000);
+        self.outputs.clear();
+
+        self.handle(new RosterInput.Linked(X, INCARNATION + 1));
+        back();
+        self.handle(new RosterInput.ProbeEnded(X, true));
+        assertThat(self.status(X)).isEqualTo(MemberStatus.DEAD);
+
+        self.deliver(X, RosterNet.alive("x", INCARNATION + 1, 0));
+        assertThat(events()).containsExactly(new MemberUp(X, INCARNATION + 1));
+    }
+
+    @Test
     void tombstonesAreKeptWhileSomebodyIsSuspectOrDead() {
         know();
         accuse(A);
