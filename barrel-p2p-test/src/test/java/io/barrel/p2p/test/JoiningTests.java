@@ -129,7 +129,7 @@ class JoiningTests {
 
         start(node(C, hub), hub);
         advance(15);
-        assertThat(lines(Level.INFO)).contains("Joined cluster default through c@test: 2 members now");
+        assertThat(lines(Level.INFO)).contains("Joined cluster 'default' through c@test: 2 members now");
         assertThat(a.node().orElseThrow().attempts()).isEqualTo(JoinAttempts.NONE);
     }
 

@@ -218,8 +218,8 @@ public final class BackupsClient implements Backups {
             } catch (IOException | RuntimeException e) {
                 log.atWarn()
                         .log(
-                                "The import of {} ended early, after {}: {}. The lines before stay imported; repeat the"
-                                        + " import",
+                                "The import of {} ended early, after {}. These lines stay imported; fix the cause and"
+                                        + " repeat it: {}",
                                 what,
                                 importer.result(),
                                 e.toString());

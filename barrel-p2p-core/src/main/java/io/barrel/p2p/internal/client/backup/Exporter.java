@@ -65,8 +65,11 @@ final class Exporter {
         if (!read(file) && !file.name().startsWith("damaged-")) {
             throw new BackupException(
                     Reason.UNREADABLE_FILE,
-                    file.name() + " is damaged or is not a store; " + lines + " entries could be read. To use these,"
-                            + " rename it so that its name begins with damaged-.");
+                    file.name() + " is damaged or is not a store; "
+                            + (lines == 0
+                                    ? "no entry could be read. Use another backup."
+                                    : lines + " entries could be read. To use these, rename it to damaged-"
+                                            + file.name() + "."));
         }
     }
 

@@ -63,7 +63,8 @@ abstract class ApplicationCall extends OutboundCall {
                         : "; it was not handled: try again later, or elsewhere";
             case TIMEOUT ->
                 wasSent()
-                        ? "; it may have been handled: retry only if the handler is idempotent, or allow more" + " time"
+                        ? "; it may have been handled: retry only if the handler is idempotent, or allow more time."
+                                + " One node's calls to an ordered handler run one at a time"
                         : "; it was not handled: try again later, or elsewhere, or allow more time";
             case REJECTED -> "; it was not handled: try again later, or elsewhere";
             case TOO_LARGE -> "; send larger content in parts";

@@ -151,7 +151,7 @@ final class MembershipEventLog {
             log.atInfo()
                     .addKeyValue("node", self)
                     .addKeyValue("peer", contact)
-                    .log("Joined cluster {} through {}: {}", cluster, contact, members());
+                    .log("Joined cluster '{}' through {}: {}", cluster, contact, members());
             contact = null;
             changes.values().removeIf(change -> change == Change.JOINED || change == Change.BACK);
         }

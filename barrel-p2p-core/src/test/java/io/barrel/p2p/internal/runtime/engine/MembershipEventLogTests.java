@@ -50,7 +50,7 @@ class MembershipEventLogTests {
 
         loop.advance(MembershipEventLog.BATCH_MILLIS / 2);
 
-        assertThat(info()).containsExactly("Joined cluster orders through b@test: 3 members now");
+        assertThat(info()).containsExactly("Joined cluster 'orders' through b@test: 3 members now");
     }
 
     @Test

@@ -77,8 +77,10 @@ final class ProblemContributor implements EndpointContributor {
                 "views",
                 null,
                 "This node has not joined a cluster, and keeps trying. " + reasons,
-                "Check barrel.p2p.contact-nodes, the cookie, and that UDP passes. This is normal for the first node"
-                        + " until a second one starts."));
+                attempts.refused() > 0
+                        ? "Authentication fails: fix the cause named above."
+                        : "Check barrel.p2p.contact-nodes, and that UDP passes. This is normal for the first node"
+                                + " until a second one starts."));
     }
 
     private Stream<Problem> storeProblems() {

@@ -58,13 +58,13 @@ class BackupPageTests {
             JsonNode shown = json(page.blocks("json").get(1));
             assertThat(backup.propertyNames()).containsExactlyElementsOf(shown.propertyNames());
             shell.replace(shown.path("file").asString(), backup.path("file").asString());
+            assertThat(json(shell.run(command.next())).path("unchanged").asInt())
+                    .isEqualTo(3);
             assertThat(json(shell.run(command.next())).path("files").findValues("file"))
                     .containsExactly(backup.path("file"));
             assertThat(shell.run(command.next()).lines())
                     .hasSize(3)
                     .allMatch(line -> json(line).has("version"));
-            assertThat(json(shell.run(command.next())).path("unchanged").asInt())
-                    .isEqualTo(3);
             shell.run(command.next());
             assertThat(Path.of(backup.path("path").asString())).doesNotExist();
             assertThat(command).isExhausted();

@@ -27,7 +27,10 @@ class CachesPageTests {
     @Test
     void typeIsTheOneThatIsCompiledHere() throws IOException {
         assertThat(Page.of("how-to/caches.md").blocks("java"))
-                .containsExactly(Page.declaration("Articles"), Page.declaration("OwnCacheManager"));
+                .containsExactly(
+                        Page.declaration("Articles"),
+                        Page.declaration("OwnCacheManager"),
+                        Page.declaration("RenamedArticles"));
     }
 
     @Test
@@ -44,6 +47,9 @@ class CachesPageTests {
 
             other.context.getBean(Articles.class).rename(1, "New");
 
+            await().atMost(PATIENCE).until(() -> entries(one) == 0);
+            title(one);
+            other.context.publishEvent(new RenamedArticles.Renamed(1));
             await().atMost(PATIENCE).until(() -> entries(one) == 0);
             title(one);
             title(other);
@@ -87,8 +93,8 @@ class CachesPageTests {
     private static NodeApplication start(Path data, List<Class<?>> more, String... properties) {
         String[] all = List.of(properties).toArray(new String[properties.length + 1]);
         all[properties.length] = "management.endpoint.p2p.access=unrestricted";
-        List<Class<?>> sources =
-                new ArrayList<>(List.of(Articles.class, ArticleRepository.class, Caching.class, Audited.class));
+        List<Class<?>> sources = new ArrayList<>(
+                List.of(Articles.class, RenamedArticles.class, ArticleRepository.class, Caching.class, Audited.class));
         sources.addAll(more);
         return NodeApplication.start(WebApplicationType.SERVLET, sources, data, all);
     }

@@ -94,7 +94,7 @@ public final class SyncGate {
                 log.atWarn()
                         .log(
                                 "No contact has answered for {} s: ApplicationRunner beans run without the cluster's"
-                                        + " maps, reminders and jobs. The application is ready when a peer has sent"
+                                        + " maps, reminders and jobs. Startup completes when a peer has sent"
                                         + " them, or after barrel.p2p.claim.arrival-timeout without them. This is"
                                         + " normal for the first node of a cluster",
                                 SILENCE.toSeconds());
