@@ -51,7 +51,8 @@ class ClusterIT {
 
         for (NodeProcess node : three) {
             // A new link probes its peer's port once, from a short-lived socket.
-            await().atMost(NOTICED).untilAsserted(() -> assertThat(node.udpPorts()).hasSize(1));
+            await().atMost(NOTICED)
+                    .untilAsserted(() -> assertThat(node.udpPorts()).hasSize(1));
             assertThat(node.warnings()).isEmpty();
         }
     }
