@@ -49,7 +49,7 @@ class RandomScenarioTests {
     private static final long[] WHOLE_REGRESSIONS = {271, 441, 646, 2304};
 
     /** Seeds that once failed. */
-    private static final long[] REGRESSIONS = {2364, 3898, 3938, 4083, 6265, 9322, 13402};
+    private static final long[] REGRESSIONS = {230, 2364, 3898, 3938, 4083, 6265, 9322, 13402};
 
     private static LongStream range(long from, int many) {
         return LongStream.range(from, from + Long.getLong("sim.seeds", many * Long.getLong("sim.scale", 1)));

@@ -436,22 +436,22 @@ final class SimNetwork {
     }
 
     void portClosed(SimNode node, NodeId peer) {
-        input(node, new NodeInput.Unlinked(peer, Loss.FAILED, false, true));
+        unlinked(node, new NodeInput.Unlinked(peer, Loss.FAILED, false, true));
     }
 
     void restarted(SimNode node, SimNode to) {
-        unlinked(node, to.id(), Loss.FAILED, true);
+        unlinked(node, new NodeInput.Unlinked(to.id(), Loss.FAILED, true, false));
     }
 
     void unlinked(SimNode node, NodeId peer, Loss loss) {
-        unlinked(node, peer, loss, false);
+        unlinked(node, new NodeInput.Unlinked(peer, loss, false, false));
     }
 
-    private void unlinked(SimNode node, NodeId peer, Loss loss, boolean restarted) {
+    private void unlinked(SimNode node, NodeInput.Unlinked unlinked) {
         if (node.nodeMachine() != null) {
-            input(node, new NodeInput.Unlinked(peer, loss, restarted, false));
+            input(node, unlinked);
         } else {
-            input(node, new MembershipInput.LinkLost(peer, loss));
+            input(node, new MembershipInput.LinkLost(unlinked.peer(), unlinked.loss()));
         }
     }
 
