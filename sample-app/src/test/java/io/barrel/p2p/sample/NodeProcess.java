@@ -198,7 +198,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     /** What {@code kill -STOP} does: it stands still until {@link #resume} or its end. */
-    void freeze() throws IOException, InterruptedException {
+    public void freeze() throws IOException, InterruptedException {
         signal("STOP");
     }
 

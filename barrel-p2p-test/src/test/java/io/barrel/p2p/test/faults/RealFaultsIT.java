@@ -46,6 +46,8 @@ class RealFaultsIT {
                 "start of all at once",
                 "complete",
                 Duration.ofNanos(System.nanoTime() - begin).toMillis());
+        // Handshakes of the start that are still in progress would time out at the first fault.
+        cluster.staysWithout(OverlaySnapshot::gaps, SETTLED);
         cluster.assertLogsExplained(ProcessCluster.STARVED_START);
         offers = new OfferedServices(cluster);
         for (int number = 1; number <= NODES; number++) {

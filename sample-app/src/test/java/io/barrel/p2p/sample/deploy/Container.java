@@ -91,6 +91,11 @@ final class Container implements AutoCloseable {
         return process.awaitExit(atMost);
     }
 
+    /** Makes it fall silent, as if its host had failed. */
+    void freeze() throws IOException, InterruptedException {
+        process.freeze();
+    }
+
     /** Kills it, if it still runs. */
     @Override
     public void close() {

@@ -57,7 +57,7 @@ class KubernetesIT {
     }
 
     @Test
-    void podIsReadyOnceItHasAPeerAndStaysSoWhenThatLeaves() throws IOException, InterruptedException {
+    void podIsReadyOnceItHasAPeerAndStaysSoUnlessThatFallsSilent() throws IOException, InterruptedException {
         Image image = Image.build(Files.createDirectory(directory.resolve("image")));
         List<String> names = List.of(name(0), name(1));
         List<Host> hosts =
@@ -83,6 +83,13 @@ class KubernetesIT {
         Container again = start(image, names.get(1), hosts.get(1));
         awaitProbes(again, 200, 200, 200);
         again.close();
+        await().atMost(PATIENCE)
+                .until(() -> first.json("/actuator/p2p/views").path("active").isEmpty());
+        awaitProbes(first, 200, 200, 200);
+
+        Container silent = start(image, names.get(1), hosts.get(1));
+        awaitProbes(silent, 200, 200, 200);
+        silent.freeze();
         awaitProbes(first, 200, 200, 503);
     }
 
@@ -155,6 +162,7 @@ class KubernetesIT {
     private static List<String> commandsOfThePage() {
         return DeployFiles.text(DeployFiles.PROJECT.resolve("docs").resolve("how-to/kubernetes.md"))
                 .lines()
+                .map(String::strip)
                 .filter(line -> line.startsWith("$ ") && !line.startsWith("$ kubectl"))
                 .map(line -> line.substring(2))
                 .toList();
