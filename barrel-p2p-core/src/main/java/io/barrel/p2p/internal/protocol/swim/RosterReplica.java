@@ -298,7 +298,7 @@ public final class RosterReplica {
             return;
         }
         if (reached || context.links().isLinked(node)) {
-            // If it has restarted, the process that was presumed dead is dead: only the new entry shows it alive.
+            // A restarted member is shown alive by its new entry, not by that of its former incarnation.
             if (!isLinkedToLaterIncarnation(member)) {
                 suspicionProtocol.onReached(node, now);
             }

@@ -9,6 +9,7 @@ import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
@@ -27,7 +28,6 @@ final class ProblemContributor implements EndpointContributor {
     public void contribute(EndpointOperations endpoint) {
         endpoint.section("problems", () -> ProblemsDescriptor.of(endpoint.problems()));
         endpoint.check(this::stateProblems);
-        endpoint.check(() -> node.node().stream().flatMap(ProblemContributor::joinProblems));
         endpoint.check(this::storeProblems);
     }
 
@@ -41,7 +41,8 @@ final class ProblemContributor implements EndpointContributor {
                     "An error has stopped the node: " + failure.problem(),
                     failure.remedy()));
         }
-        return switch (node.node().map(NodeInfo::state).orElse(NodeState.STOPPED)) {
+        Optional<NodeInfo> info = node.node();
+        return switch (info.map(NodeInfo::state).orElse(NodeState.STOPPED)) {
             case STOPPED ->
                 Stream.of(Problem.warning(
                         "node_stopped",
@@ -56,15 +57,15 @@ final class ProblemContributor implements EndpointContributor {
                         null,
                         "This node has lost all its peers, and keeps trying its contacts.",
                         "Check that the other nodes are running, and that UDP passes between them and this one."));
-            case JOINING, ALONE, JOINED, LEFT -> Stream.empty();
+            case JOINING -> joinProblems(info.orElseThrow());
+            case ALONE, JOINED, LEFT -> Stream.empty();
         };
     }
 
     /** A node whose peers were shut down is expected to find nobody. */
     private static Stream<Problem> joinProblems(NodeInfo info) {
         JoinAttempts attempts = info.attempts();
-        if (info.state() != NodeState.JOINING
-                || attempts.reasons().isEmpty()
+        if (attempts.reasons().isEmpty()
                 || (info.departedPeers() > 0 && attempts.refused() == 0)
                 || info.stateSince().plus(Problem.GRACE_PERIOD).isAfter(Instant.now())) {
             return Stream.empty();

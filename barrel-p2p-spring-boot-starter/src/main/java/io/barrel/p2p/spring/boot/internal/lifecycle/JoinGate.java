@@ -94,7 +94,7 @@ public final class JoinGate implements DisposableBean {
             NodeInfo info = node.node().orElse(null);
             JoinOutcome outcome = info == null ? JoinOutcome.PENDING : outcome(info, sinceRefusal, true);
             if (outcome == JoinOutcome.CLEAR) {
-                log.atInfo().log("Authentication no longer fails: the application may become ready");
+                log.atInfo().log("No seed node refuses this node: the application can accept traffic");
                 readiness.release();
                 return;
             }
