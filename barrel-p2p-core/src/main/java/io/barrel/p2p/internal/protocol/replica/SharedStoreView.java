@@ -16,6 +16,8 @@ public final class SharedStoreView {
     private volatile Backlog backlog = Backlog.NONE;
     private volatile @Nullable String writeProblem;
     private volatile @Nullable String reconcileProblem;
+    private volatile long storeId;
+    private volatile boolean split;
 
     /**
      * The changes of this node that the store does not have yet.
@@ -73,6 +75,25 @@ public final class SharedStoreView {
     /** Counts a failure. */
     public void onFailure() {
         failures.increment();
+    }
+
+    /** The random id of the tables, which their copies have too; 0 until it has been read. */
+    public long storeId() {
+        return storeId;
+    }
+
+    public void setStoreId(long storeId) {
+        this.storeId = storeId;
+    }
+
+    /** Whether a running node uses the store that this one cannot reach. */
+    public boolean isSplit() {
+        return split;
+    }
+
+    /** Any thread. */
+    public void setSplit(boolean split) {
+        this.split = split;
     }
 
     public void setBacklog(Backlog backlog) {

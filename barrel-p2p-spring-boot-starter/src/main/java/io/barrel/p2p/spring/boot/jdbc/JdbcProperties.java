@@ -12,6 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether the cluster uses the application's DataSource.
  * @param initializeSchema When to create missing tables.
+ * @param tablePrefix Prefix of the tables' names.
+ * @param moved Whether this database replaces the one of which it is a copy. Unset it after the move.
  * @param discovery Discovery through a table.
  * @param store The store for maps, reminders and jobs.
  * @param outbox Reminders in the caller's transaction.
@@ -22,6 +24,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record JdbcProperties(
         @DefaultValue("false") boolean enabled,
         @DefaultValue("embedded") InitializeSchema initializeSchema,
+        @DefaultValue("p2p_") String tablePrefix,
+        @DefaultValue("false") boolean moved,
         @DefaultValue Discovery discovery,
         @DefaultValue Store store,
         @DefaultValue Outbox outbox,
@@ -79,6 +83,9 @@ public record JdbcProperties(
      * Leases for exclusive elections, jobs and locks.
      *
      * @param enabled Whether exclusive elections, jobs and locks use table p2p_lease.
+     * @param always Whether every election, job, lock and reminder topic takes a lease.
      */
-    public record Lease(@DefaultValue("true") boolean enabled) {}
+    public record Lease(
+            @DefaultValue("true") boolean enabled,
+            @DefaultValue("false") boolean always) {}
 }

@@ -16,6 +16,7 @@ import org.springframework.util.function.SingletonSupplier;
 public final class Database {
 
     private final DataSource dataSource;
+    private final String tablePrefix;
     private final SingletonSupplier<String> cluster;
     private final SingletonSupplier<Dialect> dialect = SingletonSupplier.of(this::detect);
 
@@ -25,7 +26,13 @@ public final class Database {
      * @param cluster the name of the cluster; asked once, at the first use
      */
     public Database(DataSource dataSource, Supplier<String> cluster) {
+        this(dataSource, "p2p_", cluster);
+    }
+
+    /** Creates it for tables whose names have another prefix. */
+    public Database(DataSource dataSource, String tablePrefix, Supplier<String> cluster) {
         this.dataSource = dataSource;
+        this.tablePrefix = tablePrefix;
         this.cluster = SingletonSupplier.of(cluster);
     }
 
@@ -37,6 +44,11 @@ public final class Database {
     /** The name of the cluster, which each row carries. */
     public String cluster() {
         return cluster.obtain();
+    }
+
+    /** A statement or a message with the configured prefix in place of {@code p2p_}. */
+    public String sql(String text) {
+        return text.replace("p2p_", tablePrefix);
     }
 
     /** The dialect. The first call needs a connection, and is made before the node starts. */
