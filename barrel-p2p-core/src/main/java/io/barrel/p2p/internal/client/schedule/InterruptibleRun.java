@@ -39,6 +39,10 @@ final class InterruptibleRun {
             failure = e;
         }
         RunResult result = end(failure == null ? null : RunResult.failed(failure));
+        if (failure instanceof RunNotStartedException) {
+            // Even if its timeout has passed meanwhile.
+            return RunResult.NOT_STARTED;
+        }
         if (result.kind() != RunResult.Kind.DONE) {
             reportFailure(failed, result, failure);
         }

@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.OccurrenceState;
+import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.TaskNotice;
@@ -63,6 +64,8 @@ public final class SchedulesClient implements Schedules, Capability {
     private final ActiveRuns activeRuns = ActiveRuns.ofJobs();
     private final JobMeters meters = new JobMeters(this::jobs, activeRuns);
     private volatile Function<String, Recurrence> reader = new RecurrenceReaders()::read;
+    private final Object limitLock = new Object();
+    private RunLimit limit = RunLimit.NONE;
     private volatile @Nullable Executor executor;
     private volatile CompletableFuture<Void> retired = CompletableFuture.completedFuture(null);
 
@@ -208,6 +211,14 @@ public final class SchedulesClient implements Schedules, Capability {
         meters.bindTo(registry);
     }
 
+    /** Replaces the limit for jobs and reminders, also for later starts of the node. */
+    public void limitRuns(RunLimit newLimit) {
+        synchronized (limitLock) {
+            limit = newLimit;
+            submit(new ScheduleCommand.Limit(newLimit));
+        }
+    }
+
     /** Sets the executor that runs jobs from now on. */
     public void runOn(Executor newExecutor) {
         executor = newExecutor;
@@ -228,6 +239,11 @@ public final class SchedulesClient implements Schedules, Capability {
 
     @Override
     public void onStarted() {
+        synchronized (limitLock) {
+            if (!limit.equals(RunLimit.NONE)) {
+                limitRuns(limit);
+            }
+        }
         jobs.values().forEach(job -> submit(job.declare()));
         turnedOff.forEach(name -> submit(new ScheduleCommand.TurnOff(name, true)));
     }

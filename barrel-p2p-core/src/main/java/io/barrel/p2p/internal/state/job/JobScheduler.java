@@ -53,6 +53,7 @@ public final class JobScheduler {
     private final ClaimView claims;
     private final DeadlineQueue<String> deadlines;
     private final Consumer<StateOutput> outputs;
+    private final LocalRuns runs;
     private final TaskRunner taskRunner;
     private final DisabledJobs turnedOff;
 
@@ -77,6 +78,7 @@ public final class JobScheduler {
         this.claims = claims;
         this.deadlines = deadlines;
         this.outputs = outputs;
+        this.runs = runs;
         this.taskRunner = new TaskRunner(
                 ports,
                 maxSkewMillis,
@@ -212,6 +214,10 @@ public final class JobScheduler {
         job.runsNext = false;
         if (!retiring && !suspended && isReady(job)) {
             participate(job);
+            if (job.joined && job.fit != runs.isFitFor(name)) {
+                job.fit = !job.fit;
+                outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Fit(NAMES.group(name), job.fit)));
+            }
             if (job.held) {
                 clearOffFlag(name);
                 taskRunner.runIfDue(job);
@@ -351,6 +357,7 @@ public final class JobScheduler {
     private void joinGroup(LocalJob job) {
         if (!job.joined) {
             job.joined = true;
+            job.fit = true;
             ClaimOptions seat =
                     new ClaimOptions(1, Placement.SPREAD, false, AttemptFailover.PRIORITY, false, 1, 0, job.exclusive);
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(job.name), seat, false)));

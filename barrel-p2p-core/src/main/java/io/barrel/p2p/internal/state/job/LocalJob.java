@@ -15,6 +15,9 @@ final class LocalJob extends LocalTask {
     /** Whether this node takes part in the group. */
     boolean joined;
 
+    /** Whether the group was told that this node can run it. */
+    boolean fit;
+
     /** Null unless this node is on standby because of a later definition. */
     @Nullable
     JobStandby standby;

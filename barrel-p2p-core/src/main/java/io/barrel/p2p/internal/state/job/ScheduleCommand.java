@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.state.job;
 
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
+import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.TaskDefinition;
@@ -20,6 +21,9 @@ public sealed interface ScheduleCommand extends StateCommand {
 
     /** This node has acquired or lost the lease of an exclusive job. */
     record Leased(String job, boolean held) implements ScheduleCommand {}
+
+    /** Replaces the limit, for jobs and reminders. */
+    record Limit(RunLimit limit) implements ScheduleCommand {}
 
     /** A job is turned off on this node, or no longer is. */
     record TurnOff(String job, boolean off) implements ScheduleCommand {}

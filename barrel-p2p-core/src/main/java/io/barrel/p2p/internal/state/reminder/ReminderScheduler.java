@@ -12,11 +12,11 @@ import io.barrel.p2p.internal.state.claim.SeatNotice;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.LocalRuns;
 import io.barrel.p2p.internal.state.task.Redefinition;
+import io.barrel.p2p.internal.state.task.RunQuotas;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
 import io.barrel.p2p.internal.state.task.TaskRunner;
-import io.barrel.p2p.internal.state.task.ThreadQuota;
 import io.barrel.p2p.internal.state.task.UnattendedDetector;
 import io.barrel.p2p.schedule.JobRun;
 import io.barrel.p2p.schedule.ReminderFailed;
@@ -47,7 +47,7 @@ public final class ReminderScheduler {
     private final long maxSkewMillis;
     private final BooleanSupplier isSynchronized;
     private final ClaimView claims;
-    private final ThreadQuota threads;
+    private final RunQuotas quotas;
     private final Consumer<ReplicaEntry> writes;
     private final Consumer<StateOutput> outputs;
     private final Map<String, ReminderTopic> topics = new TreeMap<>();
@@ -76,14 +76,14 @@ public final class ReminderScheduler {
             long maxSkewMillis,
             BooleanSupplier isSynchronized,
             ClaimView claims,
-            ThreadQuota threads,
+            RunQuotas quotas,
             Consumer<ReplicaEntry> writes,
             Consumer<StateOutput> outputs) {
         this.ports = ports;
         this.maxSkewMillis = maxSkewMillis;
         this.isSynchronized = isSynchronized;
         this.claims = claims;
-        this.threads = threads;
+        this.quotas = quotas;
         this.writes = writes;
         this.outputs = outputs;
         this.unattendedDetector = new UnattendedDetector(claims, ReminderTopic.NAMES);
@@ -130,7 +130,7 @@ public final class ReminderScheduler {
                     maxSkewMillis,
                     entries,
                     claims,
-                    new LocalRuns(threads),
+                    new LocalRuns(name, quotas),
                     new ReminderBacklog(startedAt, startedWall),
                     outputs);
             topic.setNow(now);

@@ -82,6 +82,7 @@ public final class ReminderTopic {
     private final long[] heldSince = new long[SEATS];
 
     private boolean handled;
+    private boolean fit;
     private long timeoutMillis;
     private long now;
 
@@ -181,6 +182,7 @@ public final class ReminderTopic {
         timeoutMillis = handlerTimeoutMillis;
         if (!handled) {
             handled = true;
+            fit = true;
             runs.setInUse(true);
             unreviewed = entries.all().keySet().iterator();
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(name), OPTIONS, false)));
@@ -298,6 +300,10 @@ public final class ReminderTopic {
      * @return how many it has reviewed
      */
     int review(int max) {
+        if (handled && fit != runs.isFit()) {
+            fit = !fit;
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Fit(NAMES.group(name), fit)));
+        }
         deadlines.pollDue(now, max, changed::add);
         upcoming.pollDue(wall(), max, changed::add);
         for (String reminder : backlog.pollDue(now)) {

@@ -42,11 +42,11 @@ import io.barrel.p2p.internal.state.reminder.ReminderView;
 import io.barrel.p2p.internal.state.task.JobState;
 import io.barrel.p2p.internal.state.task.LocalRuns;
 import io.barrel.p2p.internal.state.task.RunDrainer;
+import io.barrel.p2p.internal.state.task.RunQuotas;
 import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.ScheduleEntryTable;
 import io.barrel.p2p.internal.state.task.TaskRunner;
-import io.barrel.p2p.internal.state.task.ThreadQuota;
 import io.barrel.p2p.internal.state.task.UnattendedDetector;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.schedule.JobFailed;
@@ -85,6 +85,7 @@ public final class ScheduleReplica implements DurableState {
     private final Set<String> changed = new LinkedHashSet<>();
     private final ScheduleView view = new ScheduleView();
     private final DeadlineQueue<String> deadlines = new DeadlineQueue<>(Comparator.naturalOrder());
+    private final RunQuotas quotas;
     private final LocalRuns runs;
     private final JobScheduler scheduler;
     private final UnattendedDetector unattendedDetector;
@@ -109,7 +110,7 @@ public final class ScheduleReplica implements DurableState {
                 new Replica(replica, policy, policy, sync, ports.random(), effects.nested(this::onReplicaOutput));
         this.drainer = new RunDrainer(config.stopTimeout().toMillis());
         long maxSkewMillis = replica.maxClockSkew().toMillis();
-        ThreadQuota threads = new ThreadQuota(config.threads());
+        this.quotas = new RunQuotas(config.threads());
         this.scopes = new JobScopes(ports, claims, this.replica::get, this::put);
         this.jobs = new ScheduleEntryTable(
                 ScheduleCodec.JOBS,
@@ -118,11 +119,11 @@ public final class ScheduleReplica implements DurableState {
                 this::isSynchronized,
                 state -> RETENTION_MILLIS + ScheduleEntryTable.MARGIN_MILLIS,
                 scopes::write);
-        this.runs = new LocalRuns(threads);
+        this.runs = new LocalRuns(ScheduleCodec.JOBS, quotas);
         this.unattendedDetector = new UnattendedDetector(claims, JobScheduler.NAMES);
         this.scheduler = new JobScheduler(ports, maxSkewMillis, jobs, claims, runs, deadlines, effects::emit);
         this.reminders = new ReminderScheduler(
-                ports, maxSkewMillis, this::isSynchronized, claims, threads, this::put, effects::emit);
+                ports, maxSkewMillis, this::isSynchronized, claims, quotas, this::put, effects::emit);
     }
 
     /** Whether a group of claims is that of a topic of reminders, to which no scope applies. */
@@ -264,6 +265,9 @@ public final class ScheduleReplica implements DurableState {
         } else if (command instanceof ScheduleCommand.Leased leased) {
             scheduler.onLeased(leased.job(), leased.held());
             changed.add(leased.job());
+        } else if (command instanceof ScheduleCommand.Limit of) {
+            quotas.setLimit(of.limit());
+            of.limit().jobs().stream().sorted().forEach(changed::add);
         } else if (command instanceof ScheduleCommand.TurnOff turnOff) {
             scheduler.turnOff(turnOff.job(), turnOff.off());
             changed.add(turnOff.job());

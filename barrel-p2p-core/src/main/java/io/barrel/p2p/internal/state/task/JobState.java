@@ -356,7 +356,13 @@ public record JobState(
     public JobState ended(RunOwner by, RunResult result, long now) {
         return switch (result.kind()) {
             case DONE -> next(run(by, now, "", false), failure);
-            case REQUEUED -> withRetry(Math.max(0, occurrence.attempt() - 1), occurrence.deaths(), now, last, failure);
+            case REQUEUED ->
+                withRetry(
+                        Math.max(0, occurrence.attempt() - 1),
+                        occurrence.deaths(),
+                        result.equals(RunResult.NOT_STARTED) ? now + FIRST_RETRY_MILLIS : now,
+                        last,
+                        failure);
             case FAILED -> {
                 if (occurrence.attempt() >= declaration.attempts()) {
                     yield abandoned(by, result.error(), now);

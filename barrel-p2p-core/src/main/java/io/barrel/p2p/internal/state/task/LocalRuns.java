@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.state.task;
 import io.barrel.p2p.internal.state.task.TaskRun.State;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -13,17 +14,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalRuns {
 
+    private final String topic;
+    private final RunQuotas quotas;
     private final ThreadQuota threads;
     private final Map<String, TaskRun> last = new HashMap<>();
     private final Set<String> reserved = new HashSet<>();
+    private final Set<String> limited = new HashSet<>();
     private int runningCount;
     private int abandoned;
     private int threadsHeld;
     private boolean inUse;
 
-    /** Creates the runs of a node that has not run anything. */
-    public LocalRuns(ThreadQuota threads) {
-        this.threads = threads;
+    /** Creates the runs of a topic, or of {@link ScheduleCodec#JOBS}. */
+    public LocalRuns(String topic, RunQuotas quotas) {
+        this.topic = topic;
+        this.quotas = quotas;
+        this.threads = quotas.threads;
     }
 
     /** Sets whether this node has jobs or a handler here, for which a thread is then reserved. */
@@ -32,14 +38,41 @@ public final class LocalRuns {
         inUse = isUsed;
     }
 
-    private void adjustThreads(int count) {
+    private void adjustThreads(String job, int count) {
         threads.onUsageChanged(threadsHeld, threadsHeld + count);
         threadsHeld += count;
+        int before = limited.size();
+        if (isLimited(job) && (reserved.contains(job) || hasThread(job))) {
+            limited.add(job);
+        } else {
+            limited.remove(job);
+        }
+        quotas.limited.onUsageChanged(before, limited.size());
+    }
+
+    private boolean isLimited(String job) {
+        return topic.equals(ScheduleCodec.JOBS) ? quotas.limit.jobs().contains(job) : isTopicLimited();
+    }
+
+    private boolean isTopicLimited() {
+        return quotas.limit.topics().contains(topic);
+    }
+
+    /** Whether this node has the resource that a job needs, if any. */
+    public boolean isFitFor(String job) {
+        return quotas.limit.max() > 0 || !isLimited(job);
+    }
+
+    /** The same for all reminders of the topic. */
+    public boolean isFit() {
+        return quotas.limit.max() > 0 || !isTopicLimited();
     }
 
     /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
     boolean hasCapacityFor(String job) {
-        return freeThreads() + (reserved.contains(job) ? 1 : 0) > 0 && !hasThread(job);
+        return freeThreads() + (reserved.contains(job) ? 1 : 0) > 0
+                && !hasThread(job)
+                && (!isLimited(job) || limited.contains(job) || quotas.limited.free(limited.size()) > 0);
     }
 
     /** Whether a thread of this node is in a job, even for a run that was abandoned. */
@@ -59,26 +92,26 @@ public final class LocalRuns {
 
     /** How many more can begin. */
     int freeThreads() {
-        return threads.free(threadsHeld);
+        int free = threads.free(threadsHeld);
+        return isTopicLimited() ? Math.min(free, quotas.limited.free(limited.size())) : free;
     }
 
     /** Reserves a thread for a job that is about to start. */
     void reserve(String job) {
         if (reserved.add(job)) {
-            adjustThreads(1);
+            adjustThreads(job, 1);
         }
     }
 
     void release(String job) {
         if (reserved.remove(job)) {
-            adjustThreads(-1);
+            adjustThreads(job, -1);
         }
     }
 
     /** Releases all reservations. */
     public void release() {
-        adjustThreads(-reserved.size());
-        reserved.clear();
+        List.copyOf(reserved).forEach(this::release);
     }
 
     private State state(String job) {
@@ -93,7 +126,7 @@ public final class LocalRuns {
     void begin(String job, TaskRun run) {
         last.put(job, run);
         runningCount++;
-        adjustThreads(1);
+        adjustThreads(job, 1);
     }
 
     /** A run has become {@link State#ABANDONED}. Its thread stays taken until {@link #end}. */
@@ -107,19 +140,19 @@ public final class LocalRuns {
     public void end(String job, long scheduledFor, int attempt, RunResult result) {
         TaskRun run = last.get(job);
         if (run != null && (run.state() == State.ABANDONED || (run.isActive() && run.is(scheduledFor, attempt)))) {
-            finish(run, result);
+            finish(job, run, result);
         }
     }
 
-    void finish(TaskRun run, RunResult result) {
+    void finish(String job, TaskRun run, RunResult result) {
         if (run.isActive()) {
             runningCount--;
         } else {
             abandoned--;
             threads.addAbandoned(-1);
         }
-        adjustThreads(-1);
         run.finish(result);
+        adjustThreads(job, -1);
     }
 
     /** The last run of a job; null if this node has not run it. */

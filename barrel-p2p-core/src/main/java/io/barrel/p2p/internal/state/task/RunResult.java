@@ -15,6 +15,9 @@ public record RunResult(Kind kind, String error) {
      */
     public static final RunResult REQUEUED = new RunResult(Kind.REQUEUED, "");
 
+    /** The run failed before the application's code was entered. It does not count either, and is repeated after a backoff. */
+    public static final RunResult NOT_STARTED = new RunResult(Kind.REQUEUED, "it could not start");
+
     private static final int MAX_ERROR_LENGTH = 500;
 
     /** The kind of result; its word is the tag of the meter. */

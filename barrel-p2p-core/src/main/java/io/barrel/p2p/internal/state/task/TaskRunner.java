@@ -111,7 +111,7 @@ public final class TaskRunner {
     /** Stops waiting for the runs of this node, which other nodes repeat. */
     void requeueAll() {
         runs.active().forEach((name, run) -> {
-            runs.finish(run, RunResult.REQUEUED);
+            runs.finish(name, run, RunResult.REQUEUED);
             reconcile(name);
         });
     }
@@ -145,7 +145,7 @@ public final class TaskRunner {
         Iterator<String> next = waiting.iterator();
         while (taken.size() < runs.freeThreads() && next.hasNext()) {
             String name = next.next();
-            if (!runs.hasThread(name)) {
+            if (runs.hasCapacityFor(name)) {
                 taken.add(name);
                 next.remove();
             }
@@ -209,7 +209,7 @@ public final class TaskRunner {
         JobState adopted = table.isSynchronized() ? failover.adopted(task.name, state, wall) : null;
         if (adopted != null) {
             table.update(task.name, adopted);
-        } else if (!failover.isAssignedHere(state, wall) || runs.isBlocked(task.name)) {
+        } else if (!failover.isAssignedHere(state, wall) || runs.isBlocked(task.name) || !runs.isFitFor(task.name)) {
             // It is up to the holder of the seat.
         } else {
             runAssigned(task, state, wall);

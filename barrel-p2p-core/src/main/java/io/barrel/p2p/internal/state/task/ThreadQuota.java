@@ -5,16 +5,20 @@ package io.barrel.p2p.internal.state.task;
  * it handles. So that a slow user does not starve the others, a quarter of the threads is reserved for users that have
  * none. On the loop.
  */
-public final class ThreadQuota {
+final class ThreadQuota {
 
-    private final int max;
+    private int max;
     private int taken;
     private int abandoned;
     private int users;
     private int busyUsers;
 
     /** Creates a count of that many threads, all of them free. */
-    public ThreadQuota(int max) {
+    ThreadQuota(int max) {
+        this.max = max;
+    }
+
+    void setMax(int max) {
         this.max = max;
     }
 
