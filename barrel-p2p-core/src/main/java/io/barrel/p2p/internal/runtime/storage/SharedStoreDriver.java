@@ -47,7 +47,7 @@ public final class SharedStoreDriver {
     private final SharedStoreWriter writer;
     private final ReconciliationLog reconciliations;
     private final InFlightLimit limit =
-            new InFlightLimit("changes to be written to the database", StoreWriter.MAX_REQUESTS);
+            new InFlightLimit("changes to be written to the database", GroupCommit.MAX_CALLERS);
 
     private long lastRequestId;
 
@@ -83,7 +83,7 @@ public final class SharedStoreDriver {
         this.machine = machine;
         this.calls = new SharedStoreCalls(config, thread, loop, requests, this::reconcile);
         this.writer = new SharedStoreWriter(
-                calls, view, loop, clock, Math.min(memory, StoreWriter.MAX_PENDING_BYTES), () -> listener.run());
+                calls, view, loop, clock, Math.min(memory, GroupCommit.MAX_PENDING_BYTES), () -> listener.run());
         this.reconciliations = new ReconciliationLog(view);
     }
 
@@ -154,6 +154,21 @@ public final class SharedStoreDriver {
 
     private void feed(String stateName, SharedStoreInput input) {
         machine.accept(new NodeInput.OfSync(stateName, new SyncInput.OfSharedStore(input)));
+    }
+
+    /** Keeps the rows of this node's changes in memory. Their callers wait. */
+    public void holdWrites() {
+        writer.hold(true, null);
+    }
+
+    /** Keeps them in memory too, but their callers fail with that message. */
+    public void refuseWrites(String cause) {
+        writer.hold(true, new StoreException(Reason.FAILED, cause, null));
+    }
+
+    /** Ends {@link #holdWrites} and {@link #refuseWrites}. */
+    public void releaseWrites() {
+        writer.hold(false, null);
     }
 
     /** Has all states reconciled now. */

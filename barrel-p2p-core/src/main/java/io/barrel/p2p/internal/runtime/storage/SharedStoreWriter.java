@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.store.StoreException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Writes the changes of this node to the {@link SharedStore}, with group commit as {@link StoreWriter} does. While the store
+ * Writes the changes of this node to the {@link SharedStore} by {@link GroupCommit}. While the store
  * fails, callers fail at once and the rows are retried every second. Rows that exceed the memory are left to a reconciliation. On
  * the loop.
  */
@@ -31,20 +30,19 @@ final class SharedStoreWriter {
 
     private final SharedStoreCalls calls;
     private final SharedStoreView view;
-    private final Loop loop;
     private final Supplier<SharedStore.SkewLimit> clock;
     private final long maxBytes;
     private final Runnable changed;
 
-    private Batch pending = new Batch();
-    private @Nullable Batch inFlight;
-    private Loop.@Nullable Cancellable next;
+    private final GroupCommit<Rows> commits;
+
+    private boolean held;
+    private @Nullable StoreException refusal;
     private @Nullable StoreException problem;
 
-    /** The last row of each key by the name of its state, and the callers that wait for them. */
-    private static final class Batch {
+    /** The last row of each key by the name of its state. */
+    private static final class Rows extends GroupCommit.Batch<Rows> {
         final Map<String, Map<ByteString, SharedRow>> rows = new LinkedHashMap<>();
-        final List<LoopCall<Void>> callers = new ArrayList<>();
         int size;
         long bytes;
         long since;
@@ -63,24 +61,24 @@ final class SharedStoreWriter {
                     .containsKey(row.entry().key());
         }
 
-        /** A new batch with the rows of this one and of a later one. */
-        Batch with(Batch later) {
-            Batch both = new Batch();
-            for (Batch batch : List.of(this, later)) {
-                batch.rows.forEach(
-                        (stateName, of) -> of.values().forEach(row -> both.add(stateName, row, batch.since)));
-            }
-            return both;
+        @Override
+        boolean hasChangeOf(String stateName) {
+            return rows.containsKey(stateName);
         }
 
-        Batch writeTo(SharedStore store, SharedStore.SkewLimit limit) {
+        @Override
+        long bytes() {
+            return bytes;
+        }
+
+        @Override
+        void addAll(Rows later) {
+            later.rows.forEach((stateName, of) -> of.values().forEach(row -> add(stateName, row, later.since)));
+        }
+
+        Rows writeTo(SharedStore store, SharedStore.SkewLimit limit) {
             rows.forEach((stateName, of) -> store.write(stateName, List.copyOf(of.values()), limit));
             return this;
-        }
-
-        void fail(StoreException failure) {
-            callers.forEach(caller -> caller.fail(failure));
-            callers.clear();
         }
     }
 
@@ -94,7 +92,7 @@ final class SharedStoreWriter {
             Runnable changed) {
         this.calls = calls;
         this.view = view;
-        this.loop = loop;
+        this.commits = new GroupCommit<>(loop, Rows::new, batch -> batch.size > 0 && !held, this::write);
         this.clock = clock;
         this.maxBytes = maxBytes;
         this.changed = changed;
@@ -104,6 +102,8 @@ final class SharedStoreWriter {
 
     /** Adds a row. Returns false if there is no memory for it, unless it replaces one that would otherwise be written late. */
     boolean enqueue(String stateName, SharedRow row) {
+        Rows pending = commits.pending();
+        Rows inFlight = commits.inFlight();
         if (pending.bytes > maxBytes
                 && !pending.has(stateName, row)
                 && (inFlight == null || !inFlight.has(stateName, row))) {
@@ -111,103 +111,80 @@ final class SharedStoreWriter {
         }
         pending.add(stateName, row, clock.get().nodeMillis());
         publish();
-        schedule();
+        commits.schedule();
         return true;
     }
 
     /** Completes a call when the store has all rows of a state that were added until now. */
     void await(String stateName, LoopCall<Void> caller) {
-        Batch batch = pending.rows.containsKey(stateName) ? pending : inFlight;
-        if (batch == null || !batch.rows.containsKey(stateName)) {
-            caller.complete(null);
-        } else if (problem != null) {
-            caller.fail(problem);
-        } else {
-            batch.callers.add(caller);
-            schedule();
+        commits.await(stateName, caller, refusal != null ? refusal : problem);
+    }
+
+    /** Sets whether rows stay in memory. With a refusal, their callers fail instead of waiting. */
+    void hold(boolean hold, @Nullable StoreException failure) {
+        held = hold;
+        refusal = failure;
+        if (failure != null) {
+            commits.pending().fail(failure);
         }
+        commits.schedule();
+    }
+
+    boolean isHeld() {
+        return held;
     }
 
     /** Whether the store has all rows that were added. */
     boolean isIdle() {
-        return inFlight == null && pending.size == 0;
+        return commits.inFlight() == null && commits.pending().size == 0;
     }
 
-    private void schedule() {
-        if (inFlight != null || pending.size == 0) {
-            return;
-        }
-        if (problem == null && (!pending.callers.isEmpty() || pending.bytes >= StoreWriter.MAX_BATCH_BYTES)) {
-            write();
-        } else if (next == null) {
-            next = loop.schedule(this::write, problem == null ? StoreWriter.LINGER_MILLIS : StoreWriter.RETRY_MILLIS);
-        }
-    }
-
-    private void write() {
-        if (next != null) {
-            next.cancel();
-            next = null;
-        }
-        Batch batch = pending;
-        inFlight = batch;
-        pending = new Batch();
-        long begun = loop.nowMicros();
+    private void write(Rows batch) {
         SharedStore.SkewLimit limit = clock.get();
         calls.call(store -> batch.writeTo(store, limit), new SharedStoreCalls.Callback<>() {
             @Override
-            public void onSuccess(Batch written) {
-                if (loop.nowMicros() - begun < StoreWriter.COMMIT_WAIT_MICROS) {
-                    loop.schedule(() -> onWritten(written), 1);
-                } else {
-                    onWritten(written);
-                }
+            public void onSuccess(Rows written) {
+                commits.onCommitted(written, tookMillis -> onWritten());
             }
 
             @Override
             public void onFailure(StoreException failure) {
+                commits.onFailed(batch);
                 fail(batch, failure);
-                pending = batch.with(pending);
-                inFlight = null;
-                proceed();
             }
 
             @Override
             public void onTimeout(StoreException failure) {
                 fail(batch, failure);
-                changed.run();
             }
         });
     }
 
-    private void onWritten(Batch batch) {
-        inFlight = null;
+    private void onWritten() {
         if (problem != null) {
             problem = null;
             view.setWriteProblem(null);
             log.atInfo().log("Jobs, reminders and maps are written to the database again");
         }
-        batch.callers.forEach(caller -> caller.complete(null));
-        proceed();
+        publish();
+        changed.run();
     }
 
-    private void fail(Batch batch, StoreException failure) {
+    private void fail(Rows batch, StoreException failure) {
         log.atLevel(problem == null ? Level.ERROR : Level.DEBUG)
                 .setCause(failure.getCause())
                 .log("Jobs, reminders and maps cannot be written to the database: {}", failure.getMessage());
         problem = failure;
         view.setWriteProblem(failure.getMessage());
         batch.fail(failure);
-        pending.fail(failure);
-    }
-
-    private void proceed() {
+        commits.pending().fail(failure);
         publish();
-        schedule();
         changed.run();
     }
 
     private void publish() {
+        Rows pending = commits.pending();
+        Rows inFlight = commits.inFlight();
         view.setBacklog(
                 inFlight == null
                         ? new SharedStoreView.Backlog(pending.size, pending.since)
@@ -216,8 +193,8 @@ final class SharedStoreWriter {
 
     /** Writes what waits, and closes the store. After the loop has ended. */
     void close(long graceMillis) {
-        Batch last = inFlight == null ? pending : inFlight.with(pending);
+        Rows last = commits.unwritten();
         SharedStore.SkewLimit limit = clock.get();
-        calls.close(problem == null ? store -> last.writeTo(store, limit) : store -> {}, graceMillis);
+        calls.close(problem == null && !held ? store -> last.writeTo(store, limit) : store -> {}, graceMillis);
     }
 }

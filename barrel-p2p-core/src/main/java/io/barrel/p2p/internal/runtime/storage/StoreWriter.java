@@ -28,30 +28,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Writes changed entries to the store, with group commit. Changes that a caller waits for are written at once, or
- * after the transaction in flight, so many writers share a transaction. Others linger for {@value #LINGER_MILLIS} ms,
- * or until they reach a megabyte. The loop never waits for the disk. After a failure, it retries every second. On the
- * loop, except {@link #stored} and {@link #close}.
+ * Writes changed entries to the store by {@link GroupCommit}. The loop never waits for the disk. On the loop, except
+ * {@link #stored} and {@link #close}.
  */
 public final class StoreWriter {
-
-    /** How long changes are collected if nobody waits for them. */
-    static final long LINGER_MILLIS = 20;
-
-    /** With this many bytes, changes are written at once. */
-    static final long MAX_BATCH_BYTES = 1 << 20;
-
-    /** If more bytes than this wait for the disk, further callers are refused. Less on small heaps. */
-    static final long MAX_PENDING_BYTES = 64 << 20;
-
-    /** The time between a failure and the next attempt. */
-    static final long RETRY_MILLIS = 1_000;
-
-    /**
-     * A write is acknowledged no sooner than this after it began. Timestamps have milliseconds, so what the caller
-     * then does on another node has a later one.
-     */
-    static final long COMMIT_WAIT_MICROS = 1_000;
 
     /** How many deferred changes go into a transaction that somebody waits for, and into any other. */
     static final int DEFERRED_IF_AWAITED = 32;
@@ -60,8 +40,6 @@ public final class StoreWriter {
 
     /** How many entries are restored in one task of the loop. */
     private static final int RESTORE_BATCH_SIZE = 512;
-
-    static final int MAX_REQUESTS = 65_536;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.StoreWriter");
 
@@ -72,15 +50,11 @@ public final class StoreWriter {
     private final LoopCallQueue requests;
     private final Consumer<NodeInput> machine;
     private final long maxPendingBytes;
-    private final InFlightLimit limit = new InFlightLimit("changes to be written to disk", MAX_REQUESTS);
-    private WriteBatch pending = new WriteBatch();
+    private final InFlightLimit limit = new InFlightLimit("changes to be written to disk", GroupCommit.MAX_CALLERS);
+    private final GroupCommit<WriteBatch> commits;
 
     /** Changes that only tidy up rows which are on disk. A sweep makes thousands at once, and no write is to wait for all. */
     private final WriteBatch deferred = new WriteBatch();
-
-    private @Nullable WriteBatch inFlight;
-    private Loop.@Nullable Cancellable next;
-    private boolean failing;
 
     /** How the attempt to write a batch has ended, and how much the store holds now. */
     private record WriteResult(boolean lost, @Nullable StoreException failure, long entries, long bytes) {
@@ -111,7 +85,9 @@ public final class StoreWriter {
         this.loop = loop;
         this.requests = requests;
         this.machine = machine;
-        this.maxPendingBytes = Math.min(memory, MAX_PENDING_BYTES);
+        this.maxPendingBytes = Math.min(memory, GroupCommit.MAX_PENDING_BYTES);
+        this.commits =
+                new GroupCommit<>(loop, WriteBatch::new, batch -> !batch.isEmpty() || !deferred.isEmpty(), this::write);
     }
 
     /** Restores the replicated states from disk, before any task that is submitted to the loop later. Any thread. */
@@ -129,19 +105,20 @@ public final class StoreWriter {
 
     /** An entry has changed. */
     public void enqueue(NodeOutput.Persist change) {
+        WriteBatch pending = commits.pending();
         boolean onDisk = deferred.removeKeyOf(change);
         if (change.deferrable() && !pending.hasKeyOf(change)) {
             deferred.add(change);
         } else {
             pending.add(onDisk ? new NodeOutput.Persist(change.stateName(), change.key(), change.entry()) : change);
         }
-        scheduleWrite();
+        commits.schedule();
     }
 
     /** Writes entries to a separate file, before the changes that follow. */
     public void setAside(String stateName, List<ReplicaEntry> entries) {
-        pending.toSetAside().add(new WriteBatch.SetAsideEntries(stateName, entries));
-        scheduleWrite();
+        commits.pending().toSetAside().add(new WriteBatch.SetAsideEntries(stateName, entries));
+        commits.schedule();
     }
 
     /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitOnDisk}. Any thread. */
@@ -156,20 +133,14 @@ public final class StoreWriter {
     }
 
     private void await(String stateName, LoopCall<Void> request) {
-        if (pending.hasChangeOf(stateName)) {
-            if (pending.bytes() > maxPendingBytes) {
-                String heap = maxPendingBytes < MAX_PENDING_BYTES
-                        ? ", and a larger heap or memory.heap-percent allows more"
-                        : "";
-                request.fail(refused((maxPendingBytes >> 20) + " MiB are already queued" + heap));
-            } else {
-                pending.add(request);
-                scheduleWrite();
-            }
-        } else if (inFlight != null && inFlight.hasChangeOf(stateName)) {
-            inFlight.add(request);
+        WriteBatch pending = commits.pending();
+        if (pending.hasChangeOf(stateName) && pending.bytes() > maxPendingBytes) {
+            String heap = maxPendingBytes < GroupCommit.MAX_PENDING_BYTES
+                    ? ", and a larger heap or memory.heap-percent allows more"
+                    : "";
+            request.fail(refused((maxPendingBytes >> 20) + " MiB are already queued" + heap));
         } else {
-            request.complete(null);
+            commits.await(stateName, request, null);
         }
     }
 
@@ -182,45 +153,17 @@ public final class StoreWriter {
         return refusal;
     }
 
-    private void scheduleWrite() {
-        if (inFlight != null || (pending.isEmpty() && deferred.isEmpty())) {
-            return;
+    private void write(WriteBatch batch) {
+        if (!commits.isFailing()) {
+            deferred.moveTo(batch, batch.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE);
         }
-        if ((pending.isAwaited() || pending.bytes() >= MAX_BATCH_BYTES) && !failing) {
-            write();
-        } else if (next == null) {
-            next = loop.schedule(this::write, failing ? RETRY_MILLIS : LINGER_MILLIS);
-        }
-    }
-
-    private void write() {
-        if (next != null) {
-            next.cancel();
-            next = null;
-        }
-        if (!failing) {
-            deferred.moveTo(pending, pending.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE);
-        }
-        WriteBatch batch = pending;
-        long begun = loop.nowMicros();
         try {
             disk.execute(() -> {
                 WriteResult result = attempt(batch);
-                requests.post(() -> afterCommitWait(batch, result, loop.nowMicros() - begun));
+                requests.post(() -> onWritten(batch, result));
             });
         } catch (RejectedExecutionException e) {
             log.atDebug().log("Nothing more is written: the node is stopping");
-            return;
-        }
-        inFlight = batch;
-        pending = new WriteBatch();
-    }
-
-    private void afterCommitWait(WriteBatch batch, WriteResult result, long tookMicros) {
-        if (tookMicros < COMMIT_WAIT_MICROS && result.failure() == null && !result.lost() && batch.isAwaited()) {
-            loop.schedule(() -> onWritten(batch, result, 0), 1);
-        } else {
-            onWritten(batch, result, tookMicros / 1_000);
         }
     }
 
@@ -257,32 +200,24 @@ public final class StoreWriter {
         }
     }
 
-    private void onWritten(WriteBatch batch, WriteResult result, long tookMillis) {
-        inFlight = null;
+    private void onWritten(WriteBatch batch, WriteResult result) {
         StoreException failure = result.failure();
-        if (failure == null && !result.lost()) {
-            reportSuccess(result, tookMillis);
-            batch.drainRequests().forEach(request -> request.complete(null));
-        } else {
-            if (failure != null) {
-                reportFailure(failure);
-                batch.drainRequests().forEach(request -> request.fail(failure));
-            }
-            batch.addAll(pending);
-            pending = batch;
-            failing = true;
-        }
-        if (result.lost()) {
+        if (failure != null) {
+            reportFailure(failure);
+            batch.fail(failure);
+            commits.onFailed(batch);
+        } else if (result.lost()) {
+            commits.onFailed(batch);
             machine.accept(new NodeInput.RewriteAll());
+        } else {
+            commits.onCommitted(batch, tookMillis -> reportSuccess(result, tookMillis));
         }
-        scheduleWrite();
     }
 
     private void reportSuccess(WriteResult result, long tookMillis) {
         if (status.problem().isPresent()) {
             log.atInfo().log("Jobs, reminders and maps are written to disk again");
         }
-        failing = false;
         status.onWritten(tookMillis, result.entries(), result.bytes());
     }
 
@@ -299,11 +234,7 @@ public final class StoreWriter {
 
     /** Writes what waits, and closes the store and its thread. After the loop has ended. */
     public void close(long graceMillis) {
-        WriteBatch last = new WriteBatch();
-        if (inFlight != null) {
-            last.addAll(inFlight);
-        }
-        last.addAll(pending);
+        WriteBatch last = commits.unwritten();
         try {
             disk.execute(() -> {
                 if (!last.isEmpty() && attempt(last).failure() != null) {

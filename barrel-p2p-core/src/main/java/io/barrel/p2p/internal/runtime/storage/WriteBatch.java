@@ -2,9 +2,7 @@ package io.barrel.p2p.internal.runtime.storage;
 
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
-import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -19,11 +17,10 @@ import java.util.concurrent.ConcurrentLinkedDeque;
  * added and deleted before it was written leaves nothing: otherwise the batch would grow for as long as the disk
  * fails. On the loop.
  */
-final class WriteBatch {
+final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
 
     private final Map<RowKey, NodeOutput.Persist> changes = new LinkedHashMap<>();
     private final Set<String> stateNames = new HashSet<>();
-    private final List<LoopCall<Void>> requests = new ArrayList<>();
     private final Deque<SetAsideEntries> toSetAside = new ConcurrentLinkedDeque<>();
     private long bytes;
 
@@ -71,10 +68,9 @@ final class WriteBatch {
         }
     }
 
-    /** Adds the changes and requests of a later batch. */
+    @Override
     void addAll(WriteBatch later) {
         later.changes.values().forEach(this::add);
-        requests.addAll(later.requests);
         toSetAside.addAll(later.toSetAside);
     }
 
@@ -83,32 +79,16 @@ final class WriteBatch {
         return toSetAside;
     }
 
-    /** Adds a request that waits for this batch. */
-    void add(LoopCall<Void> request) {
-        requests.add(request);
-    }
-
-    /** Removes and returns the requests. */
-    List<LoopCall<Void>> drainRequests() {
-        List<LoopCall<Void>> taken = List.copyOf(requests);
-        requests.clear();
-        return taken;
-    }
-
-    /** Whether it has a change of that replicated state. */
+    @Override
     boolean hasChangeOf(String stateName) {
         return stateNames.contains(stateName);
     }
 
-    /** Whether a request waits for this batch. */
-    boolean isAwaited() {
-        return !requests.isEmpty();
-    }
-
     boolean isEmpty() {
-        return changes.isEmpty() && requests.isEmpty() && toSetAside.isEmpty();
+        return changes.isEmpty() && !isAwaited() && toSetAside.isEmpty();
     }
 
+    @Override
     long bytes() {
         return bytes;
     }

@@ -151,7 +151,7 @@ class StoreWriterTests {
         assertThat(stored).isCompleted();
         assertThat(store.written.get(0)).hasSize(1 + StoreWriter.DEFERRED_IF_AWAITED);
 
-        IntStream.range(0, 5).forEach(i -> advance(StoreWriter.LINGER_MILLIS));
+        IntStream.range(0, 5).forEach(i -> advance(GroupCommit.LINGER_MILLIS));
         assertThat(store.entries()).isEqualTo(2_001);
     }
 
@@ -159,7 +159,7 @@ class StoreWriterTests {
     void deferredDeletionDoesNotDeleteWhatIsWrittenAfterIt() {
         IntStream.range(0, 2_000).forEach(i -> writer.enqueue(swept("k" + i)));
         writer.enqueue(keep("k1999", 1, "again"));
-        IntStream.range(0, 5).forEach(i -> advance(StoreWriter.LINGER_MILLIS));
+        IntStream.range(0, 5).forEach(i -> advance(GroupCommit.LINGER_MILLIS));
 
         assertThat(store.written.stream().flatMap(List::stream))
                 .hasSize(2_000)
@@ -173,14 +173,14 @@ class StoreWriterTests {
         writer.setAside(
                 STATE_NAME, List.of(Objects.requireNonNull(keep("a", 1, "one").entry())));
         writer.enqueue(keep("b", 1, "one"));
-        advance(StoreWriter.LINGER_MILLIS);
+        advance(GroupCommit.LINGER_MILLIS);
         assertThat(store.written).isEmpty();
 
         store.asideFailure = null;
         store.failure = new StoreException(StoreException.Reason.FAILED, "failed", null);
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         store.failure = null;
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         assertThat(store.setAside).isOne();
         assertThat(store.written).hasSize(1);
     }
@@ -190,7 +190,7 @@ class StoreWriterTests {
         writer.enqueue(keep("a", 1, "one"));
         writer.enqueue(keep("a", 2, "two"));
         writer.enqueue(keep("b", 1, "one"));
-        advance(StoreWriter.LINGER_MILLIS - 1);
+        advance(GroupCommit.LINGER_MILLIS - 1);
         assertThat(store.written).isEmpty();
         advance(1);
         assertThat(store.written).containsExactly(List.of(keep("a", 2, "two"), keep("b", 1, "one")));
@@ -204,7 +204,7 @@ class StoreWriterTests {
         advance(0);
         assertThat(stored).isCompletedExceptionally();
         store.error = null;
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         assertThat(store.written).containsExactly(List.of(keep("a", 1, "one")));
     }
 
@@ -223,7 +223,7 @@ class StoreWriterTests {
     @Test
     void megabyteDoesNotWait() {
         String large = "x".repeat(ReplicaEntry.MAX_VALUE);
-        for (int i = 0; i <= StoreWriter.MAX_BATCH_BYTES / ReplicaEntry.MAX_VALUE; i++) {
+        for (int i = 0; i <= GroupCommit.MAX_BATCH_BYTES / ReplicaEntry.MAX_VALUE; i++) {
             writer.enqueue(keep("key " + i, 1, large));
         }
         advance(0);
@@ -235,7 +235,7 @@ class StoreWriterTests {
         writer.enqueue(keep("a", 1, "one"));
         CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         CompletableFuture<Void> other = writer.stored("another part");
-        loop.advance(StoreWriter.LINGER_MILLIS);
+        loop.advance(GroupCommit.LINGER_MILLIS);
         completions.runAll();
         assertThat(stored).isNotDone();
         assertThat(other).isCompleted();
@@ -273,7 +273,7 @@ class StoreWriterTests {
                     return writer.stored(STATE_NAME);
                 })
                 .toList();
-        advance(StoreWriter.LINGER_MILLIS);
+        advance(GroupCommit.LINGER_MILLIS);
         assertThat(all).allMatch(CompletableFuture::isDone);
         assertThat(store.written).hasSize(1);
     }
@@ -285,7 +285,7 @@ class StoreWriterTests {
         store.failure = new StoreException(Reason.DISK_FULL, "The disk is full.", null);
         writer.enqueue(keep("a", 1, "one"));
         CompletableFuture<Void> stored = writer.stored(STATE_NAME);
-        advance(StoreWriter.LINGER_MILLIS);
+        advance(GroupCommit.LINGER_MILLIS);
         assertThat(stored)
                 .failsWithin(Duration.ZERO)
                 .withThrowableThat()
@@ -302,7 +302,7 @@ class StoreWriterTests {
         store.failure = null;
         writer.enqueue(keep("b", 1, "one"));
         CompletableFuture<Void> again = writer.stored(STATE_NAME);
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         advance(1);
         assertThat(again).isCompleted();
         assertThat(store.written).containsExactly(List.of(keep("a", 1, "one"), keep("b", 1, "one")));
@@ -315,19 +315,19 @@ class StoreWriterTests {
     @Test
     void entriesThatComeAndGoWhileTheDiskFailsLeaveNothing() {
         writer.enqueue(keep("old", 1, "one"));
-        advance(StoreWriter.LINGER_MILLIS);
+        advance(GroupCommit.LINGER_MILLIS);
         store.failure = new StoreException(Reason.DISK_FULL, "The disk is full.", null);
         writer.enqueue(added("short"));
-        advance(StoreWriter.LINGER_MILLIS);
+        advance(GroupCommit.LINGER_MILLIS);
         writer.enqueue(keep("short", 2, "two"));
         writer.enqueue(remove("short"));
         writer.enqueue(remove("old"));
         writer.enqueue(added("old"));
         writer.enqueue(remove("old"));
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         store.failure = null;
         store.written.clear();
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         assertThat(store.written).containsExactly(List.of(remove("old")));
     }
 
@@ -335,14 +335,14 @@ class StoreWriterTests {
     void requestForAnAddedAndDeletedEntryCompletes() {
         store.failure = new StoreException(Reason.DISK_FULL, "The disk is full.", null);
         writer.enqueue(added("short"));
-        loop.advance(StoreWriter.LINGER_MILLIS);
+        loop.advance(GroupCommit.LINGER_MILLIS);
         writer.enqueue(remove("short"));
         disk.runAll();
         loop.advance(0);
         CompletableFuture<Void> stored = writer.stored(STATE_NAME);
         loop.advance(0);
         store.failure = null;
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         advance(1);
         assertThat(stored).isCompleted();
     }
@@ -355,7 +355,7 @@ class StoreWriterTests {
     @Test
     void nobodyWaitsForADiskThatDoesNotKeepUp() {
         writer.enqueue(keep("first", 1, ""));
-        loop.advance(StoreWriter.LINGER_MILLIS);
+        loop.advance(GroupCommit.LINGER_MILLIS);
         String large = "x".repeat(ReplicaEntry.MAX_VALUE);
         for (int i = 0; i <= MEMORY / ReplicaEntry.MAX_VALUE; i++) {
             writer.enqueue(keep("key " + i, 1, large));
@@ -378,12 +378,12 @@ class StoreWriterTests {
         store.lost = true;
         writer.enqueue(keep("a", 1, "one"));
         CompletableFuture<Void> stored = writer.stored(STATE_NAME);
-        advance(StoreWriter.LINGER_MILLIS);
+        advance(GroupCommit.LINGER_MILLIS);
         assertThat(inputs).containsExactly(new NodeInput.RewriteAll());
         assertThat(stored).isNotDone();
         store.lost = false;
         writer.enqueue(keep("b", 1, "one"));
-        advance(StoreWriter.RETRY_MILLIS);
+        advance(GroupCommit.RETRY_MILLIS);
         assertThat(store.written).containsExactly(List.of(keep("a", 1, "one"), keep("b", 1, "one")));
         advance(1);
         assertThat(stored).isCompleted();
@@ -408,7 +408,7 @@ class StoreWriterTests {
         StoreWriter last = new StoreWriter(
                 store, status, Executors.newSingleThreadExecutor(), loop, requests, inputs::add, MEMORY);
         last.enqueue(keep("a", 1, "one"));
-        loop.advance(StoreWriter.LINGER_MILLIS);
+        loop.advance(GroupCommit.LINGER_MILLIS);
         last.enqueue(keep("b", 1, "one"));
         last.close(60_000);
         assertThat(store.written.get(store.written.size() - 1)).contains(keep("b", 1, "one"));
