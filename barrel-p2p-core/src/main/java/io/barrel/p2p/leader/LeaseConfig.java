@@ -20,11 +20,13 @@ public final class LeaseConfig implements PartConfig {
     private final @Nullable LeaseArbiter arbiter;
     private final Duration duration;
     private final Guarantee lockGuarantee;
+    private final boolean always;
 
     private LeaseConfig(Builder from) {
         this.arbiter = from.arbiter;
         this.duration = from.duration;
-        this.lockGuarantee = from.lockGuarantee;
+        this.lockGuarantee = from.always ? Guarantee.EXCLUSIVE : from.lockGuarantee;
+        this.always = from.always;
     }
 
     /** Starts with the defaults. */
@@ -48,6 +50,16 @@ public final class LeaseConfig implements PartConfig {
     /** The guarantee of ShedLock's locks. */
     public Guarantee lockGuarantee() {
         return lockGuarantee;
+    }
+
+    /**
+     * Not API. Whether every election, job, lock and topic of reminders takes a lease.
+     *
+     * @hidden
+     */
+    @InternalApi
+    public boolean always() {
+        return always;
     }
 
     /**
@@ -84,6 +96,7 @@ public final class LeaseConfig implements PartConfig {
         private Duration duration = Duration.ofSeconds(15);
 
         private Guarantee lockGuarantee = Guarantee.BEST_EFFORT;
+        private boolean always;
 
         private Builder() {}
 
@@ -102,6 +115,17 @@ public final class LeaseConfig implements PartConfig {
         /** Sets {@link LeaseConfig#lockGuarantee}; {@link Guarantee#BEST_EFFORT} if not set. */
         public Builder lockGuarantee(Guarantee lockGuarantee) {
             this.lockGuarantee = lockGuarantee;
+            return this;
+        }
+
+        /**
+         * Not API. It needs an arbiter and a shared store.
+         *
+         * @hidden
+         */
+        @InternalApi
+        public Builder always(boolean always) {
+            this.always = always;
             return this;
         }
 

@@ -225,6 +225,7 @@ final class BlockingJobNodes implements SimProtocols.Listener, AutoCloseable {
         final RemindersClient reminders = new RemindersClient(
                 () -> Optional.of(this),
                 claims,
+                Leases.none(claims),
                 jobs::execute,
                 new NotRunning(LoggerFactory.getLogger(BlockingJobNodes.class), Optional::empty),
                 entry -> CompletableFuture.completedFuture(null));

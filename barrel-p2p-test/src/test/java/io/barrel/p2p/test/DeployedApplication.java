@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.lease.Leases;
 import io.barrel.p2p.internal.client.map.MapsClient;
 import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.internal.node.NodeInput;
@@ -63,6 +64,7 @@ final class DeployedApplication extends SimApplication {
         return new RemindersClient(
                 () -> Optional.of(this),
                 claims,
+                Leases.none(claims),
                 this::work,
                 NOT_RUNNING,
                 entry -> CompletableFuture.completedFuture(null));

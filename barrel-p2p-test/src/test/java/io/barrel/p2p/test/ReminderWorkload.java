@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.internal.base.error.NotRunning;
+import io.barrel.p2p.internal.client.lease.Leases;
 import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.internal.node.NodeInput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -185,6 +186,7 @@ public final class ReminderWorkload implements SimProtocols.Listener {
             client = new RemindersClient(
                     () -> Optional.of(this),
                     claims,
+                    Leases.none(claims),
                     this::work,
                     new NotRunning(LoggerFactory.getLogger(ReminderWorkload.class), Optional::empty),
                     entry -> CompletableFuture.completedFuture(null));

@@ -35,6 +35,7 @@ import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.internal.state.revocation.RevocationReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.service.ServiceReplica;
+import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
@@ -113,7 +114,8 @@ final class ReplicatedStates {
                     time::isTooFarAhead,
                     node -> liveness(roster, ports, node),
                     ports.random(),
-                    members);
+                    members,
+                    settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always());
             StatePorts of = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
             ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);

@@ -156,7 +156,8 @@ public final class Capabilities implements Capability {
         this.shards = new ShardingClient(claims);
         this.schedules = new SchedulesClient(running::get, claims, leases);
         ReminderReplicator copies = new ReminderReplicator(running::get, this::activePeers, messaging);
-        this.reminders = new RemindersClient(running::get, claims, schedules::execute, notRunning, copies::copy);
+        this.reminders =
+                new RemindersClient(running::get, claims, leases, schedules::execute, notRunning, copies::copy);
         schedules.readRecurrencesWith(reminders::recurrence);
         this.maps = new MapsClient(running::get, task -> claims.execute(CallbackKind.MAPS, task), notRunning);
         this.evictions = new EvictionsClient(running::get, messaging, roster, notRunning, clock::millis);

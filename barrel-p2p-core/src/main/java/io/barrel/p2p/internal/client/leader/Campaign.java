@@ -59,6 +59,7 @@ final class Campaign implements SeatListener {
             String election,
             String group,
             CandidacyOptions options,
+            boolean exclusive,
             Claims claims,
             Leases leases,
             Consumer<Campaign> onCandidacyClosed) {
@@ -68,8 +69,9 @@ final class Campaign implements SeatListener {
         this.claims = claims;
         this.onCandidacyClosed = onCandidacyClosed;
         this.vacancy = new LeaderVacancy(claims, this::vacancyReason);
-        this.lease = options.guarantee() == Guarantee.EXCLUSIVE
-                ? new ElectionLease(election, group, claims, leases, () -> endLeadership(LossReason.LEASE_EXPIRED))
+        this.lease = exclusive
+                ? new ElectionLease(
+                        election, group, claims, leases, vacancy, () -> endLeadership(LossReason.LEASE_EXPIRED))
                 : null;
     }
 
@@ -83,6 +85,14 @@ final class Campaign implements SeatListener {
 
     CandidacyOptions options() {
         return options;
+    }
+
+    boolean isExclusive() {
+        return lease != null;
+    }
+
+    boolean isLedByNonMember() {
+        return vacancy.isLedByNonMember();
     }
 
     boolean hasCandidates() {
@@ -302,7 +312,7 @@ final class Campaign implements SeatListener {
 
         @Override
         public Guarantee guarantee() {
-            return options.guarantee();
+            return isExclusive() ? Guarantee.EXCLUSIVE : options.guarantee();
         }
 
         @Override

@@ -13,6 +13,7 @@ final class ElectionLease {
     private final String group;
     private final Claims claims;
     private final Leases leases;
+    private final LeaderVacancy vacancy;
     private final Runnable onExpired;
     private volatile @Nullable LeaseKeeper keeper;
     private volatile boolean withdrawn;
@@ -21,11 +22,13 @@ final class ElectionLease {
     private @Nullable Fence seat;
 
     /** Creates it; {@code onExpired} ends the leadership. */
-    ElectionLease(String election, String group, Claims claims, Leases leases, Runnable onExpired) {
+    ElectionLease(
+            String election, String group, Claims claims, Leases leases, LeaderVacancy vacancy, Runnable onExpired) {
         this.name = "election:" + election;
         this.group = group;
         this.claims = claims;
         this.leases = leases;
+        this.vacancy = vacancy;
         this.onExpired = onExpired;
     }
 
@@ -47,6 +50,11 @@ final class ElectionLease {
             @Override
             public void onUnreachable() {
                 leases.giveWay(group);
+            }
+
+            @Override
+            public void onHeldByNonMember(boolean held) {
+                vacancy.setLedByNonMember(held);
             }
         });
         if (withdrawn) {
@@ -77,6 +85,7 @@ final class ElectionLease {
         LeaseKeeper lease = keeper;
         if (lease != null) {
             lease.close();
+            vacancy.setLedByNonMember(false);
         }
     }
 

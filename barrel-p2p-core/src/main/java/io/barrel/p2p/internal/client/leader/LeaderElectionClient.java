@@ -44,14 +44,22 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
 
     @Override
     public Candidacy campaign(String election, CandidacyOptions options) {
+        return campaign(
+                election,
+                options,
+                options.guarantee() == Guarantee.EXCLUSIVE || leases.config().always());
+    }
+
+    /** Takes part with or without a lease, whatever the configuration says. Locks have their own leases. */
+    public Candidacy campaign(String election, CandidacyOptions options, boolean exclusive) {
         String group = NAMES.group(election);
         leases.config().require("guarantee", options.guarantee());
         synchronized (campaigns) {
             Campaign campaign = campaigns.get(election);
             if (campaign == null) {
-                campaign = new Campaign(election, group, options, claims, leases, this::onCandidacyClosed);
+                campaign = new Campaign(election, group, options, exclusive, claims, leases, this::onCandidacyClosed);
                 campaigns.put(election, campaign);
-                claims.join(group, options(options), options.fit(), campaign);
+                claims.join(group, options(options, exclusive), options.fit(), campaign);
             } else if (!campaign.options().equals(options)) {
                 throw new IllegalArgumentException(
                         "This node already takes part in the election " + election + " with other options");
@@ -60,7 +68,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
         }
     }
 
-    private static ClaimOptions options(CandidacyOptions options) {
+    private static ClaimOptions options(CandidacyOptions options, boolean exclusive) {
         return new ClaimOptions(
                 1,
                 Placement.FIRST,
@@ -69,7 +77,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
                 options.preempt(),
                 options.minimumCandidates(),
                 0,
-                options.guarantee() == Guarantee.EXCLUSIVE);
+                exclusive);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // quitting does not fail
@@ -112,7 +120,9 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
                 .filter(election -> leading
                         == (isLeader(election.name())
                                 ? Leading.HERE
-                                : election.leader().isPresent() ? Leading.ELSEWHERE : Leading.NOBODY))
+                                : election.leader().isPresent() || isLedByNonMember(election.name())
+                                        ? Leading.ELSEWHERE
+                                        : Leading.NOBODY))
                 .count();
     }
 
@@ -124,7 +134,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
     @Override
     public CompletableFuture<Void> onLeaving() {
         campaigns.values().stream()
-                .filter(campaign -> campaign.options().guarantee() == Guarantee.EXCLUSIVE)
+                .filter(Campaign::isExclusive)
                 .forEach(campaign -> campaign.stepDown(LossReason.STOPPED));
         return CompletableFuture.completedFuture(null);
     }
@@ -171,6 +181,11 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
         return campaign != null && campaign.isLeader();
     }
 
+    private boolean isLedByNonMember(String election) {
+        Campaign campaign = campaigns.get(election);
+        return campaign != null && campaign.isLedByNonMember();
+    }
+
     @Override
     public List<Election> elections() {
         return claims.groups().stream()
@@ -182,7 +197,7 @@ public final class LeaderElectionClient implements LeaderElection, Capability {
                             name,
                             Optional.ofNullable(leader(name, view)),
                             view.participants().stream().map(Participant::node).toList(),
-                            claims.vacancy(view));
+                            isLedByNonMember(name) ? Duration.ZERO : claims.vacancy(view));
                 })
                 .toList();
     }

@@ -18,6 +18,7 @@ final class LeaderVacancy {
     private boolean running;
     private boolean ledHere;
     private boolean ledElsewhere;
+    private boolean ledByNonMember;
     private long since;
 
     /**
@@ -50,20 +51,32 @@ final class LeaderVacancy {
     }
 
     synchronized void setLedHere(boolean led) {
-        update(led, ledElsewhere);
+        update(() -> ledHere = led);
     }
 
     synchronized void setLedElsewhere(boolean led) {
-        update(ledHere, led);
+        update(() -> ledElsewhere = led);
     }
 
-    private void update(boolean here, boolean elsewhere) {
-        if (ledHere || ledElsewhere) {
+    synchronized void setLedByNonMember(boolean led) {
+        update(() -> ledByNonMember = led);
+    }
+
+    /** Whether a node has the lease of which the claims say nothing. */
+    synchronized boolean isLedByNonMember() {
+        return ledByNonMember;
+    }
+
+    private boolean isLed() {
+        return ledHere || ledElsewhere || ledByNonMember;
+    }
+
+    private void update(Runnable change) {
+        if (isLed()) {
             since = claims.now();
         }
-        ledHere = here;
-        ledElsewhere = elsewhere;
-        if (here || elsewhere) {
+        change.run();
+        if (isLed()) {
             completeAll(null);
         }
     }
@@ -74,7 +87,7 @@ final class LeaderVacancy {
         if (!running) {
             return CompletableFuture.failedFuture(notRunning());
         }
-        if (ledHere || ledElsewhere) {
+        if (isLed()) {
             return CompletableFuture.completedFuture(null);
         }
         long left = since + maxMillis - claims.now();

@@ -1,6 +1,8 @@
 package io.barrel.p2p.internal.client.lease;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.leader.LeaseRequest;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The lease is counted by the monotonic clock, from before the request was sent, and for four fifths of its duration.
  * The rest is the margin for clocks that run at different rates, and for work to react to an interrupt.
+ *
+ * <p>If all work is leased, the shared store is reconciled after the grant and before the release, so that each holder knows
+ * what the former one did.
  *
  * <p>On the loop, except {@link #isHeld}, {@link #term} and {@link #close}.
  */
@@ -49,6 +54,9 @@ public final class LeaseKeeper {
 
         /** This node has no lease, and has not reached the arbiter for a third of the duration. Another node may. */
         void onUnreachable();
+
+        /** Whether, by the latest answer, the lease is with a node that this one may never hear from. */
+        default void onHeldByNonMember(boolean held) {}
     }
 
     LeaseKeeper(Leases leases, LeasePort node, String name, long minimumTerm, Listener listener) {
@@ -73,14 +81,32 @@ public final class LeaseKeeper {
     }
 
     /** Stops asking. A lease that was granted is released, after {@link #isHeld} has become false. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a lease that is not released expires
     public void close() {
         closed = true;
         leases.onClosed(this);
         LeaseRequest request = granted.getAndSet(null);
         if (request != null) {
-            leases.arbiter().release(request);
+            leases.release(node, request);
         }
+    }
+
+    /**
+     * If all work is leased, defers a step until the shared store has this node's changes of jobs and reminders, or the lease
+     * has ended: a successor would repeat a run that cannot be recorded. Any thread.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the store reports its failures
+    public void afterStored(Runnable step) {
+        if (!leases.config().always() || !isHeld()) {
+            step.run();
+            return;
+        }
+        node.awaitStored(ScheduleReplica.NAME).whenComplete((stored, failure) -> {
+            if (failure == null) {
+                step.run();
+            } else {
+                leases.schedule(FIRST_BACKOFF_MILLIS, () -> afterStored(step));
+            }
+        });
     }
 
     void start() {
@@ -97,6 +123,11 @@ public final class LeaseKeeper {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage handles each outcome
     private void acquire() {
+        if (leases.config().always() && DurableStates.NAMES.stream().anyMatch(node::lacksSharedStore)) {
+            // It could not use the lease yet.
+            after(FIRST_BACKOFF_MILLIS, this::acquire);
+            return;
+        }
         LeaseRequest request = leases.newRequest(node, name);
         long sentAt = node.now();
         // With the present time, fences keep rising even if the arbiter has forgotten the last term.
@@ -118,6 +149,7 @@ public final class LeaseKeeper {
 
     private void onAcquireFailed(long sentAt, Throwable failure) {
         failingSince = Math.min(failingSince, sentAt);
+        listener.onHeldByNonMember(false);
         leases.reportFailure(name, failure);
         if (node.now() - failingSince >= durationMillis / 3) {
             failingSince = NOT_FAILING;
@@ -128,7 +160,10 @@ public final class LeaseKeeper {
 
     private void onRefused() {
         failingSince = NOT_FAILING;
-        if (node.now() - startedAt >= 2 * durationMillis) {
+        if (leases.config().always()) {
+            // The holder is busy, or beyond a split that discovery reports.
+            listener.onHeldByNonMember(node.mayBeSplit());
+        } else if (node.now() - startedAt >= 2 * durationMillis) {
             leases.reportHeldElsewhere(name);
         }
         retry(this::acquire);
@@ -139,14 +174,27 @@ public final class LeaseKeeper {
         backoffMillis = Math.min(2 * backoffMillis, durationMillis / 8);
     }
 
+    @SuppressWarnings("FutureReturnValueIgnored") // the stage handles each outcome
     private void onGranted(LeaseRequest request, long sentAt, long grantedTerm) {
         LeaseDeadline until = new LeaseDeadline(node::now, validUntil(sentAt));
         term = grantedTerm;
-        deadline = until;
+        listener.onHeldByNonMember(false);
         renewLater(request, until, sentAt);
         watch(until);
-        if (!closed) {
-            listener.onAcquired(grantedTerm);
+        if (leases.config().always()) {
+            node.reconcile().whenComplete((done, failure) -> after(0, () -> onReady(until, failure)));
+        } else if (!closed) {
+            onReady(until, null);
+        }
+    }
+
+    private void onReady(LeaseDeadline until, @Nullable Throwable failure) {
+        if (failure == null) {
+            deadline = until;
+            listener.onAcquired(term);
+        } else {
+            lastFailure = failure;
+            lose();
         }
     }
 
@@ -190,7 +238,9 @@ public final class LeaseKeeper {
 
     private void lose() {
         close();
-        leases.logLoss(name);
+        if (deadline != null) {
+            leases.logLoss(name);
+        }
         if (lastFailure != null) {
             leases.reportFailure(name, lastFailure);
             listener.onUnreachable();

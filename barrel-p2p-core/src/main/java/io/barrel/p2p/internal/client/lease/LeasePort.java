@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.lease;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.wire.NodeId;
+import java.util.concurrent.CompletableFuture;
 
 /** What {@link Leases} need from a running node. Any thread. */
 public interface LeasePort extends ClaimPort {
@@ -12,4 +13,13 @@ public interface LeasePort extends ClaimPort {
 
     /** Publishes an event to the application. */
     void publishEvent(NodeEvent event);
+
+    /** Whether the shared store may have writers that are no members: a split is proven, or this node has no peer. */
+    boolean mayBeSplit();
+
+    /**
+     * Completes when the durable states and the shared store each have what the other had at this call. Fails if that takes
+     * too long, or the node stops.
+     */
+    CompletableFuture<Void> reconcile();
 }

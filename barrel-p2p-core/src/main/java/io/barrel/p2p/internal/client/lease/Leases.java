@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.claim.GroupView;
 import io.barrel.p2p.internal.state.claim.MixedGuarantees;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.leader.LeaseRequest;
 import io.barrel.p2p.leader.LeaseUnavailable;
@@ -34,12 +35,16 @@ public final class Leases implements Capability {
     /** A lease that is unavailable is reported once in this time. */
     private static final long REPORT_INTERVAL_MILLIS = 60_000;
 
+    /** The time between two reconciliations while only the shared store may connect the nodes. */
+    private static final long POLL_MILLIS = 2_000;
+
     private final LeaseConfig config;
     private final Scope scope;
     private final Supplier<Optional<? extends LeasePort>> running;
     private final Claims claims;
     private final ArbiterCalls arbiter;
     private final Set<LeaseKeeper> keepers = ConcurrentHashMap.newKeySet();
+    private final Map<LeaseRequest, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
     private final Map<String, Long> reportedAt = new ConcurrentHashMap<>();
     private final AtomicLong requests = new AtomicLong();
 
@@ -104,9 +109,9 @@ public final class Leases implements Capability {
         }
     }
 
-    /** A request in the scope of this node. */
+    /** A request in the scope of this node. Topics of reminders have no scope. */
     public LeaseRequest request(String name, String holder, Duration duration) {
-        return new LeaseRequest(name, scope, holder, duration);
+        return new LeaseRequest(name, ScheduleReplica.isTopic(name) ? Scope.NONE : scope, holder, duration);
     }
 
     LeaseRequest newRequest(LeasePort node, String name) {
@@ -115,6 +120,33 @@ public final class Leases implements Capability {
 
     void schedule(long delayMillis, Runnable task) {
         claims.schedule(delayMillis, task);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a lease that is not released expires
+    void release(LeasePort node, LeaseRequest request) {
+        CompletableFuture<Boolean> released = config.always()
+                ? node.reconcile().thenCompose(done -> arbiter.release(request))
+                : arbiter.release(request);
+        releases.put(request, released);
+        released.whenComplete((answered, failure) -> releases.remove(request));
+    }
+
+    @Override
+    public void onStarted() {
+        if (config.always()) {
+            running.get().ifPresent(node -> poll(node, false));
+        }
+    }
+
+    /** Reconciles during a split and once after it, for the last writes of the other side. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the store reports its failures
+    private void poll(LeasePort node, boolean wasSplit) {
+        if (node.equals(running.get().orElse(null))) {
+            boolean split = node.mayBeSplit();
+            CompletableFuture<Void> polled =
+                    split || wasSplit ? node.reconcile() : CompletableFuture.completedFuture(null);
+            polled.whenComplete((done, failure) -> schedule(POLL_MILLIS, () -> poll(node, split)));
+        }
     }
 
     void onClosed(LeaseKeeper keeper) {
@@ -175,9 +207,10 @@ public final class Leases implements Capability {
                     .addKeyValue("peer", mixed.bestEffort())
                     .log(
                             "{} is not exclusive while {} takes part without a lease, so it may have two holders. This ends with"
-                                    + " the rolling update; otherwise set the guarantee EXCLUSIVE there too",
+                                    + " the rolling update; otherwise set {} there too",
                             mixed.group(),
-                            mixed.bestEffort());
+                            mixed.bestEffort(),
+                            config.always() ? "barrel.p2p.jdbc.lease.always" : "the guarantee EXCLUSIVE");
         }
     }
 
@@ -196,7 +229,9 @@ public final class Leases implements Capability {
     @Override
     public CompletableFuture<Void> onLeaving() {
         leaving = true;
-        return arbiter.whenIdle();
+        return CompletableFuture.allOf(releases.values().toArray(CompletableFuture[]::new))
+                .exceptionally(failure -> null)
+                .thenCompose(released -> arbiter.whenIdle());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.client.lock;
 import io.barrel.p2p.internal.state.claim.GroupView;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Leadership;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.wire.NodeId;
@@ -33,7 +34,7 @@ final class LockCoordinator {
     /** Takes part in its election, unless this node does already. */
     void enter() {
         if (candidacy == null) {
-            candidacy = context.elections().campaign(ELECTION);
+            candidacy = context.elections().campaign(ELECTION, CandidacyOptions.DEFAULT, false);
         }
     }
 

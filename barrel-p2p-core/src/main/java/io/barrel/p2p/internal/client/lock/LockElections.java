@@ -164,7 +164,7 @@ final class LockElections {
     private void enter(String name) {
         ElectionState state = names.getOrDefault(name, new ElectionState());
         if (state.candidacy == null) {
-            state.candidacy = context.elections().campaign(LockNames.election(name), OPTIONS);
+            state.candidacy = context.elections().campaign(LockNames.election(name), OPTIONS, false);
         }
         names.put(name, state);
         opening.remove(name);

@@ -74,33 +74,40 @@ final class ActiveRuns {
     void begin(
             Executor executor,
             Key of,
+            TaskLeases.RunLease lease,
             Occurrence occurrence,
             Job job,
             Function<Supplier<RunResult>, RunResult> measured,
             Consumer<RunResult> ended) {
+        Consumer<RunResult> finish = ended.andThen(result -> lease.release().run());
         Active previousRun = runs.get(of);
         if (previousRun != null && previousRun.work().thread() != null) {
             RunResult result = RunResult.failed("a run from before the restart of the node has not ended");
             previousRun.work().markOverrunning();
             logEnd(of, occurrence, result, null);
-            ended.accept(result);
+            finish.accept(result);
             return;
         }
         Active run = new Active(occurrence, new InterruptibleRun());
         runs.put(of, run);
-        try {
-            executor.execute(() -> {
-                RunResult result = measured.apply(() -> run.work()
-                        .run(
-                                () -> job.run(occurrence.watchedBy(run.work()::wasInterrupted)),
-                                (end, failure) -> logEnd(of, occurrence, end, failure)));
-                runs.remove(of, run);
-                ended.accept(result);
-            });
-        } catch (RejectedExecutionException e) {
+        Runnable task = () -> {
+            RunResult result = !lease.isHeld().getAsBoolean()
+                    ? RunResult.REQUEUED
+                    : measured.apply(() -> run.work()
+                            .run(
+                                    () -> job.run(occurrence.watchedBy(run.work()::wasInterrupted)),
+                                    (end, failure) -> logEnd(of, occurrence, end, failure)));
             runs.remove(of, run);
-            ended.accept(RunResult.REQUEUED);
-        }
+            finish.accept(result);
+        };
+        lease.gate().execute(() -> {
+            try {
+                executor.execute(task);
+            } catch (RejectedExecutionException e) {
+                runs.remove(of, run);
+                finish.accept(RunResult.REQUEUED);
+            }
+        });
     }
 
     private void logEnd(Key of, Occurrence occurrence, RunResult result, @Nullable Throwable failure) {
@@ -116,6 +123,13 @@ final class ActiveRuns {
 
     private LoggingEventBuilder withSubject(Key of, LoggingEventBuilder line) {
         return line.addKeyValue(key, of.subject());
+    }
+
+    /** Interrupts the runs of a job or a topic, which are repeated. */
+    void stop(String subject) {
+        runs.keySet().stream()
+                .filter(of -> of.subject().equals(subject))
+                .forEach(of -> intervene(of, WatchdogAction.STOP));
     }
 
     /** Applies a watchdog action to a run, if it is still in progress. */

@@ -6,9 +6,11 @@ import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.client.Claims;
+import io.barrel.p2p.internal.client.lease.Leases;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.PendingWrites;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
@@ -20,6 +22,7 @@ import io.barrel.p2p.internal.state.reminder.ReminderTopic;
 import io.barrel.p2p.internal.state.reminder.ReminderView;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LeaseWanted;
 import io.barrel.p2p.internal.state.task.OccurrenceState;
 import io.barrel.p2p.internal.state.task.ReminderCondition;
 import io.barrel.p2p.internal.state.task.RunResult;
@@ -73,6 +76,7 @@ public final class RemindersClient implements Reminders, Capability {
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final DeferredReminderCalls deferred;
     private final Claims claims;
+    private final TaskLeases leases;
     private final Executor jobs;
     private final NotRunning notRunning;
     private final Function<ReplicaEntry, CompletionStage<Void>> copies;
@@ -95,12 +99,14 @@ public final class RemindersClient implements Reminders, Capability {
     public RemindersClient(
             Supplier<Optional<? extends ClaimPort>> running,
             Claims claims,
+            Leases leases,
             Executor jobs,
             NotRunning notRunning,
             Function<ReplicaEntry, CompletionStage<Void>> copies) {
         this.running = running;
         this.deferred = new DeferredReminderCalls(running::get);
         this.claims = claims;
+        this.leases = new TaskLeases(leases, this::submit, group -> activeRuns.stop(ReminderTopic.NAMES.name(group)));
         this.jobs = jobs;
         this.notRunning = notRunning;
         this.copies = copies;
@@ -364,6 +370,17 @@ public final class RemindersClient implements Reminders, Capability {
         topics.forEach(this::announce);
     }
 
+    @Override
+    public CompletableFuture<Void> onLeaving() {
+        leases.releaseIdle();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public void onStopped() {
+        leases.onStopped();
+    }
+
     /** The node learns of no further handler until {@link #resumeHandlers}. Called before its start, so that it fires nothing. */
     public void pauseHandlers() {
         paused = true;
@@ -382,7 +399,7 @@ public final class RemindersClient implements Reminders, Capability {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // it does not fail, and there is nothing to wait for
-    private void submit(ReminderCommand command) {
+    private void submit(StateCommand command) {
         running.get()
                 .ifPresent(node -> node.submit(command).exceptionally(failure -> {
                     log.atDebug().setCause(failure).log("{} was not accepted", command);
@@ -394,6 +411,8 @@ public final class RemindersClient implements Reminders, Capability {
     public void onNotice(StateNotice notice) {
         if (notice instanceof ReminderPlanRequest request) {
             plan(request);
+        } else if (notice instanceof LeaseWanted lease && ReminderTopic.NAMES.matches(lease.group())) {
+            leases.onWanted(lease.group(), lease.wanted());
         } else if (notice instanceof TaskNotice of && !of.isJob()) {
             if (of instanceof TaskNotice.Run run) {
                 begin(run);
@@ -450,6 +469,7 @@ public final class RemindersClient implements Reminders, Capability {
         activeRuns.begin(
                 jobs,
                 new ActiveRuns.Key(run.topic(), run.name()),
+                leases.retain(ReminderTopic.NAMES.group(run.topic()), false),
                 run.declaration().recurrence().isEmpty() ? due.asOneShot() : due,
                 topic.handler,
                 // Without a node, it has stopped in the meantime.

@@ -15,13 +15,13 @@ import io.barrel.p2p.internal.state.job.ScheduleCommand;
 import io.barrel.p2p.internal.state.job.ScheduleNotice;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LeaseWanted;
 import io.barrel.p2p.internal.state.task.OccurrenceState;
 import io.barrel.p2p.internal.state.task.RunLimit;
 import io.barrel.p2p.internal.state.task.RunResult;
 import io.barrel.p2p.internal.state.task.ScheduleEntry;
 import io.barrel.p2p.internal.state.task.TaskNotice;
 import io.barrel.p2p.internal.state.task.TickPlan;
-import io.barrel.p2p.internal.state.task.WatchdogAction;
 import io.barrel.p2p.leader.LeaseConfig;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.JobOperationException;
@@ -58,7 +58,7 @@ public final class SchedulesClient implements Schedules, Capability {
     private final Supplier<Optional<? extends ClaimPort>> running;
     private final Claims claims;
     private final LeaseConfig leaseConfig;
-    private final JobLeases leases;
+    private final TaskLeases leases;
     private final Map<String, DeclaredJob> jobs = new ConcurrentHashMap<>();
     private final Set<String> turnedOff = ConcurrentHashMap.newKeySet();
     private final ActiveRuns activeRuns = ActiveRuns.ofJobs();
@@ -74,7 +74,7 @@ public final class SchedulesClient implements Schedules, Capability {
         this.running = running;
         this.claims = claims;
         this.leaseConfig = leases.config();
-        this.leases = new JobLeases(leases, this::submit, job -> activeRuns.intervene(key(job), WatchdogAction.STOP));
+        this.leases = new TaskLeases(leases, this::submit, group -> activeRuns.stop(JobScheduler.NAMES.name(group)));
     }
 
     @Override
@@ -309,6 +309,8 @@ public final class SchedulesClient implements Schedules, Capability {
             } else {
                 throw new UnhandledCaseException(task);
             }
+        } else if (notice instanceof LeaseWanted lease && JobScheduler.NAMES.matches(lease.group())) {
+            leases.onWanted(lease.group(), lease.wanted());
         } else if (notice instanceof ScheduleNotice of) {
             if (of instanceof ScheduleNotice.PlanRequested request) {
                 // If this is rejected, the plan is requested again later.
@@ -321,8 +323,6 @@ public final class SchedulesClient implements Schedules, Capability {
                                         + " as nodes of the release e3651f1 do. Pause it again when no such node has the job",
                                 lost.job(),
                                 lost.writer());
-            } else if (of instanceof ScheduleNotice.LeaseWanted lease) {
-                leases.onWanted(lease.job(), lease.wanted());
             } else if (of instanceof ScheduleNotice.Retired) {
                 claims.complete(retired, null);
             } else {
@@ -353,10 +353,10 @@ public final class SchedulesClient implements Schedules, Capability {
             return;
         }
         OccurrenceState occurrenceState = run.occurrence();
-        Runnable releaseLease = job.isExclusive() ? leases.retain(run.name()) : () -> {};
         activeRuns.begin(
                 to,
                 key(run.name()),
+                leases.retain(JobScheduler.NAMES.group(run.name()), job.isExclusive()),
                 new Occurrence(
                         run.name(),
                         Instant.ofEpochMilli(occurrenceState.scheduledFor()),
@@ -365,14 +365,10 @@ public final class SchedulesClient implements Schedules, Capability {
                 job.job(),
                 // Without a node, it has stopped in the meantime.
                 work -> running.get()
-                        .filter(node -> !job.isExclusive() || leases.isHeld(run.name()))
                         .map(node -> meters.runs()
                                 .measure(node, occurrenceState.scheduledFor(), occurrenceState.attempt(), work))
                         .orElse(RunResult.REQUEUED),
-                result -> {
-                    end(run, result);
-                    releaseLease.run();
-                });
+                result -> end(run, result));
     }
 
     private void end(TaskNotice.Run run, RunResult result) {

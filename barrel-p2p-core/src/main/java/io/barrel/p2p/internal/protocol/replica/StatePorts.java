@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param roster what the roster knows about a member; null if it does not know it
  * @param random the only source of randomness
  * @param members how many members are alive or suspected, this node included
+ * @param alwaysLeased whether all work needs a lease, because nodes that are no members may share it through the database
  */
 public record StatePorts(
         NodeId self,
@@ -29,4 +30,5 @@ public record StatePorts(
         BooleanSupplier clockIsWrong,
         Function<NodeId, @Nullable MemberLiveness> roster,
         RandomGenerator random,
-        IntSupplier members) {}
+        IntSupplier members,
+        boolean alwaysLeased) {}

@@ -273,6 +273,19 @@ public final class NodeEngine
     }
 
     @Override
+    public boolean mayBeSplit() {
+        return sharedStore.orElseThrow().isSplit() || roster().count(MemberStatus.ALIVE) <= 1;
+    }
+
+    @Override
+    public CompletableFuture<Void> reconcile() {
+        SharedStoreDriver shared = sharedStore.orElseThrow();
+        return CompletableFuture.allOf(DurableStates.of(this).completeNames().stream()
+                .map(stateName -> shared.reconciled(stateName, driver.commands()::flush))
+                .toArray(CompletableFuture[]::new));
+    }
+
+    @Override
     public boolean lacksSharedStore(String stateName) {
         return sharedStore.isPresent()
                 && !state(stateName, DurableState.class).sync().hasBeenSynchronized();

@@ -18,8 +18,11 @@ import io.barrel.p2p.store.StoreException.Reason;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -36,9 +39,12 @@ public final class SharedStoreDriver {
     /** The nodes of a cluster check the store within this time for each member, so that one does it for all. */
     private static final long CHECK_MILLIS_PER_MEMBER = 200;
 
+    private static final long RECONCILE_TIMEOUT_MILLIS = 30_000;
+
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
 
     private final SharedStoreView view;
+    private final Loop loop;
     private final LoopCallQueue requests;
     private final Supplier<SharedStore.SkewLimit> clock;
     private final RandomGenerator random;
@@ -57,7 +63,12 @@ public final class SharedStoreDriver {
     /** The same for the states that must be reconciled before the node stops. */
     private final Map<String, Long> draining = new HashMap<>();
 
+    /** The calls that wait for a reconciliation, by its id. */
+    private final NavigableMap<Long, Waiter> waiters = new TreeMap<>();
+
     private Runnable listener = () -> {};
+
+    private record Waiter(String stateName, LoopCall<Void> caller) {}
 
     /**
      * Creates it; the store is not called yet.
@@ -77,6 +88,7 @@ public final class SharedStoreDriver {
             Consumer<NodeInput> machine,
             long memory) {
         this.view = config.view();
+        this.loop = loop;
         this.requests = requests;
         this.clock = clock;
         this.random = random;
@@ -113,6 +125,7 @@ public final class SharedStoreDriver {
             reconciliations.onReconciled(stateName, result);
             overflowed.computeIfPresent(stateName, (name, id) -> id <= result.id() ? null : id);
             draining.computeIfPresent(stateName, (name, id) -> id <= result.id() ? null : id);
+            resumeWaiters(stateName, result.id());
             listener.run();
         } else {
             throw new UnhandledCaseException(output);
@@ -190,13 +203,46 @@ public final class SharedStoreDriver {
 
     /** As {@link io.barrel.p2p.internal.protocol.replica.StateGateway#awaitStored}. Any thread. */
     public CompletableFuture<Void> stored(String stateName) {
+        return submit(caller -> await(stateName, caller));
+    }
+
+    /**
+     * As {@link #stored}, after a reconciliation that begins later than this call. Any thread.
+     *
+     * @param before run on the loop first, to apply the writes that were accepted
+     */
+    public CompletableFuture<Void> reconciled(String stateName, Runnable before) {
+        return submit(caller -> {
+            before.run();
+            long id = reconcile(stateName);
+            waiters.put(id, new Waiter(stateName, caller));
+            loop.schedule(
+                    () -> {
+                        if (waiters.remove(id) != null) {
+                            caller.fail(new TimeoutException("the table of the store was not reconciled in time"));
+                        }
+                    },
+                    RECONCILE_TIMEOUT_MILLIS);
+        });
+    }
+
+    private void resumeWaiters(String stateName, long upToId) {
+        new TreeMap<>(waiters.headMap(upToId, true)).forEach((id, waiter) -> {
+            if (waiter.stateName().equals(stateName)) {
+                waiters.remove(id);
+                await(stateName, waiter.caller());
+            }
+        });
+    }
+
+    /** As {@link SharedStoreView#isSplit}. Any thread. */
+    public boolean isSplit() {
+        return view.isSplit();
+    }
+
+    private CompletableFuture<Void> submit(Consumer<LoopCall<Void>> task) {
         return requests.submit(
-                limit,
-                0,
-                LoopCall.Task.of(
-                        caller -> await(stateName, caller),
-                        this::refused,
-                        () -> new IllegalStateException("this node stopped")));
+                limit, 0, LoopCall.Task.of(task, this::refused, () -> new IllegalStateException("this node stopped")));
     }
 
     private void await(String stateName, LoopCall<Void> caller) {

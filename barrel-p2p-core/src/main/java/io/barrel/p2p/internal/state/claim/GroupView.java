@@ -77,6 +77,12 @@ public final class GroupView {
         return moves;
     }
 
+    /** Whether a node may take seats, and works only under a lease. */
+    public boolean isExclusive(NodeId node) {
+        Claim claim = candidates.get(node);
+        return claim != null && claim.exclusive();
+    }
+
     /** The participants that are present, ordered by name. */
     public List<Participant> participants() {
         return participants;

@@ -78,7 +78,8 @@ final class DisabledJobs {
         deadlines.add(name, now + CHECK_MILLIS);
         long wall = ports.wallMillis().getAsLong();
         long partlyDisabledFor = wall - state.control().partlyOffAt();
-        if (!table.isSynchronized() || isRunning(state)) {
+        boolean mayRunUnseen = ports.alwaysLeased() && ports.members().getAsInt() <= 1;
+        if (!table.isSynchronized() || isRunning(state) || mayRunUnseen) {
             job.aloneSince = Long.MAX_VALUE;
         } else if (!nodes.isEmpty()) {
             job.aloneSince = Long.MAX_VALUE;

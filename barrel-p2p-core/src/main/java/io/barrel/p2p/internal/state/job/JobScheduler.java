@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.state.claim.GroupNames;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.task.AttemptFailover;
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LeaseWanted;
 import io.barrel.p2p.internal.state.task.LocalRuns;
 import io.barrel.p2p.internal.state.task.LocalTask;
 import io.barrel.p2p.internal.state.task.PreviousRecurrence;
@@ -110,8 +111,8 @@ public final class JobScheduler {
             added.delayed = declare.initialDelayMillis() != 0;
             added.readyAt = now + declare.initialDelayMillis();
             added.readyAtWall = wall() + declare.initialDelayMillis();
-            added.exclusive = declare.exclusive();
-            added.lacksLease = declare.exclusive();
+            added.exclusive = declare.exclusive() || ports.alwaysLeased();
+            added.lacksLease = added.exclusive;
             return added;
         });
         job.timeoutMillis = declare.timeoutMillis();
@@ -168,6 +169,7 @@ public final class JobScheduler {
         LocalJob job = jobs.remove(name);
         if (job != null) {
             leaveGroup(job);
+            wantLease(job, false);
         }
     }
 
@@ -233,7 +235,7 @@ public final class JobScheduler {
         if (job.exclusive && job.leaseWanted != wanted) {
             job.leaseWanted = wanted;
             job.lacksLease = true;
-            outputs.accept(new StateOutput.Notify(new ScheduleNotice.LeaseWanted(job.name, wanted)));
+            outputs.accept(new StateOutput.Notify(new LeaseWanted(NAMES.group(job.name), wanted)));
         }
     }
 
@@ -336,9 +338,13 @@ public final class JobScheduler {
         JobStandby standby = job.standby == null ? new JobStandby(ports) : job.standby;
         job.standby = standby;
         if (standby.hasExpired(claims.group(NAMES.group(job.name)).participants(), now) && table.isSynchronized()) {
-            redeclare(job, state, standby.resumesFrom(state));
-            joinGroup(job);
-            return;
+            // A node that is no member shows only by the lease that it has the job.
+            job.runsNext = ports.alwaysLeased();
+            if (!job.runsNext || !job.lacksLease) {
+                redeclare(job, state, standby.resumesFrom(state));
+                joinGroup(job);
+                return;
+            }
         }
         deadlines.add(job.name, now + CHECK_MILLIS);
     }

@@ -19,8 +19,8 @@ public sealed interface ScheduleCommand extends StateCommand {
             String job, TaskDefinition declaration, long timeoutMillis, long initialDelayMillis, boolean exclusive)
             implements ScheduleCommand {}
 
-    /** This node has acquired or lost the lease of an exclusive job. */
-    record Leased(String job, boolean held) implements ScheduleCommand {}
+    /** This node has acquired or lost the lease of a job's or a topic's group. */
+    record Leased(String group, boolean held) implements ScheduleCommand {}
 
     /** Replaces the limit, for jobs and reminders. */
     record Limit(RunLimit limit) implements ScheduleCommand {}

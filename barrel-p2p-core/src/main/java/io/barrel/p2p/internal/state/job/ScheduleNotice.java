@@ -23,7 +23,4 @@ public sealed interface ScheduleNotice extends StateNotice {
 
     /** No job is running on this node, and none will begin before the next start. */
     record Retired() implements ScheduleNotice {}
-
-    /** Whether this node needs the lease of an exclusive job. A run in progress keeps the lease until it ends. */
-    record LeaseWanted(String job, boolean wanted) implements ScheduleNotice {}
 }

@@ -238,6 +238,11 @@ public final class ReminderScheduler {
         }
     }
 
+    /** This node got or lost the lease of a topic. */
+    public void onLeased(String name, boolean held) {
+        topic(name).onLeased(held);
+    }
+
     /** The wall clock was set. */
     public void onWallClockChanged() {
         topics.values().forEach(ReminderTopic::onWallClockChanged);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.reminder;
 
+import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
@@ -8,9 +9,11 @@ import io.barrel.p2p.internal.state.claim.ClaimOptions;
 import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
 import io.barrel.p2p.internal.state.claim.ClaimView;
 import io.barrel.p2p.internal.state.claim.GroupNames;
+import io.barrel.p2p.internal.state.claim.GroupView;
 import io.barrel.p2p.internal.state.claim.SeatNotice;
 import io.barrel.p2p.internal.state.task.AttemptFailover;
 import io.barrel.p2p.internal.state.task.JobState;
+import io.barrel.p2p.internal.state.task.LeaseWanted;
 import io.barrel.p2p.internal.state.task.LocalRuns;
 import io.barrel.p2p.internal.state.task.LocalTask;
 import io.barrel.p2p.internal.state.task.RunResult;
@@ -19,6 +22,7 @@ import io.barrel.p2p.internal.state.task.TaskDefinition;
 import io.barrel.p2p.internal.state.task.TaskRunner;
 import io.barrel.p2p.internal.state.task.TickPlan;
 import io.barrel.p2p.schedule.Reminders;
+import io.barrel.p2p.wire.NodeId;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Schedules the reminders of one topic. If this node has a handler for it, it joins the group of nodes that have one.
  * A reminder fires on the node that holds its seat. On the loop.
+ *
+ * <p>If all work is leased, the topic has one lease. Its holder stands in for the seats of all nodes that work under it, and
+ * leaves the other seats to nodes that do not yet, as in a rolling update.
  */
 public final class ReminderTopic {
 
@@ -52,8 +59,8 @@ public final class ReminderTopic {
     /** How many seats share the reminders. */
     static final int SEATS = 64;
 
-    private static final ClaimOptions OPTIONS =
-            new ClaimOptions(SEATS, Placement.SPREAD, true, AttemptFailover.PRIORITY, false, 1, 10_000);
+    /** How often a leased topic looks at the seats of other nodes, of which it gets no notice. */
+    private static final long LEASE_REVIEW_MILLIS = 1_000;
 
     private final String name;
     private final StatePorts ports;
@@ -83,6 +90,8 @@ public final class ReminderTopic {
 
     private boolean handled;
     private boolean fit;
+    private boolean leaseWanted;
+    private boolean leased;
     private long timeoutMillis;
     private long now;
 
@@ -185,7 +194,9 @@ public final class ReminderTopic {
             fit = true;
             runs.setInUse(true);
             unreviewed = entries.all().keySet().iterator();
-            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(name), OPTIONS, false)));
+            ClaimOptions options = new ClaimOptions(
+                    SEATS, Placement.SPREAD, true, AttemptFailover.PRIORITY, false, 1, 10_000, ports.alwaysLeased());
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Enter(NAMES.group(name), options, false)));
         }
     }
 
@@ -194,6 +205,7 @@ public final class ReminderTopic {
         if (handled) {
             handled = false;
             runs.setInUse(false);
+            wantLease(false);
             loseSeats();
             unreviewed = Collections.emptyIterator();
             runs.release();
@@ -214,17 +226,56 @@ public final class ReminderTopic {
         if (!handled || seat < 0 || seat >= SEATS) {
             return;
         }
-        heldSince[seat] = notice instanceof SeatNotice.Granted ? now : Long.MAX_VALUE;
+        if (!ports.alwaysLeased()) {
+            setHeld(seat, notice instanceof SeatNotice.Granted);
+        }
+        if (notice instanceof SeatNotice.Releasing) {
+            // Runs in progress end here. The next holder can see them.
+            outputs.accept(new StateOutput.SubmitCommand(
+                    new ClaimCommand.ReleasedAll(notice.group(), Map.of(notice.seat(), notice.fence()))));
+        }
+    }
+
+    private void setHeld(int seat, boolean held) {
+        heldSince[seat] = held ? now : Long.MAX_VALUE;
         for (DueReminder reminder : due.values()) {
             if (reminder.seat == seat) {
                 taskRunner.onSeatChanged(reminder, false);
                 changed.add(reminder.name);
             }
         }
-        if (notice instanceof SeatNotice.Releasing) {
-            // Runs in progress end here. The next holder can see them.
-            outputs.accept(new StateOutput.SubmitCommand(
-                    new ClaimCommand.ReleasedAll(notice.group(), Map.of(notice.seat(), notice.fence()))));
+    }
+
+    void onLeased(boolean held) {
+        leased = held && leaseWanted;
+    }
+
+    /** The node with the first of the leased seats asks for the lease. A former holder goes on until it is idle. */
+    private void reviewLease() {
+        GroupView group = claims.group(NAMES.group(name));
+        NodeId first = null;
+        for (int seat = 0; seat < SEATS && first == null; seat++) {
+            first = exclusiveHolder(group, seat);
+        }
+        wantLease(ports.self().equals(first) || (!runs.isIdle() && group.isExclusive(ports.self())));
+        for (int seat = 0; seat < SEATS; seat++) {
+            boolean held = leased && exclusiveHolder(group, seat) != null;
+            if (held != (heldSince[seat] != Long.MAX_VALUE)) {
+                setHeld(seat, held);
+            }
+        }
+    }
+
+    private static @Nullable NodeId exclusiveHolder(GroupView group, int seat) {
+        Fence fence = group.holder(seat);
+        return fence != null && group.isExclusive(fence.holder()) ? fence.holder() : null;
+    }
+
+    private void wantLease(boolean wanted) {
+        if (leaseWanted != wanted) {
+            leaseWanted = wanted;
+            leased = false;
+            outputs.accept(new StateOutput.Notify(new LeaseWanted(NAMES.group(name), wanted)));
         }
     }
 
@@ -304,6 +355,9 @@ public final class ReminderTopic {
             fit = !fit;
             outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Fit(NAMES.group(name), fit)));
         }
+        if (handled && ports.alwaysLeased()) {
+            reviewLease();
+        }
         deadlines.pollDue(now, max, changed::add);
         upcoming.pollDue(wall(), max, changed::add);
         for (String reminder : backlog.pollDue(now)) {
@@ -359,6 +413,7 @@ public final class ReminderTopic {
     private void runIfDue(DueReminder task, JobState state) {
         task.declaration = state.declaration();
         task.timeoutMillis = task.declaration.timeoutMillis() == 0 ? timeoutMillis : task.declaration.timeoutMillis();
+        task.lacksLease = ports.alwaysLeased() && !leased;
         long since = heldSince[task.seat];
         boolean isHeld = since != Long.MAX_VALUE;
         if (task.held != isHeld) {
@@ -389,6 +444,9 @@ public final class ReminderTopic {
         }
         long first = upcoming.nextDeadline();
         long next = Math.min(deadlines.nextDeadline(), backlog.nextDueAt());
+        if (handled && ports.alwaysLeased()) {
+            next = Math.min(next, now + LEASE_REVIEW_MILLIS);
+        }
         return first == Long.MAX_VALUE
                 ? next
                 : Math.min(next, now + Math.min(TaskRunner.MAX_REVIEW_MILLIS, Math.max(0, first - wall())));

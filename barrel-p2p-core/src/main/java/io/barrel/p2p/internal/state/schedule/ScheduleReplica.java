@@ -263,8 +263,7 @@ public final class ScheduleReplica implements DurableState {
             scheduler.declare(declare);
             changed.add(declare.job());
         } else if (command instanceof ScheduleCommand.Leased leased) {
-            scheduler.onLeased(leased.job(), leased.held());
-            changed.add(leased.job());
+            onLeased(leased.group(), leased.held());
         } else if (command instanceof ScheduleCommand.Limit of) {
             quotas.setLimit(of.limit());
             of.limit().jobs().stream().sorted().forEach(changed::add);
@@ -297,6 +296,15 @@ public final class ScheduleReplica implements DurableState {
             throw new UnhandledCaseException(command);
         }
         return CommandResult.DONE;
+    }
+
+    private void onLeased(String group, boolean held) {
+        if (isTopic(group)) {
+            reminders.onLeased(ReminderTopic.NAMES.name(group), held);
+        } else {
+            scheduler.onLeased(JobScheduler.NAMES.name(group), held);
+            changed.add(JobScheduler.NAMES.name(group));
+        }
     }
 
     private boolean fits(ReminderCommand.Set set) {

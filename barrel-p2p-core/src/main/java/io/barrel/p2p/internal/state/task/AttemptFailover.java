@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
 import io.barrel.p2p.internal.state.claim.ClaimCommand;
 import io.barrel.p2p.internal.state.claim.ClaimView;
+import io.barrel.p2p.internal.state.claim.GroupView;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
@@ -64,8 +65,13 @@ public final class AttemptFailover {
 
     /** The first suitable participant after a node, wrapping around; null if there is no other. */
     private @Nullable Participant successor(String name, NodeId node, Predicate<Participant> suitable) {
+        GroupView group = claims.group(groups.apply(name));
         Participant first = null;
-        for (Participant other : participants(name)) {
+        for (Participant other : group.participants()) {
+            if (other.seats() > 1 && group.isExclusive(other.node())) {
+                // The lease of a topic does not follow a single attempt.
+                continue;
+            }
             if (other.eligible() && !other.node().equals(node) && !isSuspected(other) && suitable.test(other)) {
                 if (other.node().compareTo(node) > 0) {
                     return other;

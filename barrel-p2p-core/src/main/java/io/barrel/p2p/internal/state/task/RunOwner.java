@@ -33,7 +33,8 @@ public record RunOwner(NodeId node, long nodeIncarnation, long since) {
                 ? new MemberLiveness(localIncarnation, true, false)
                 : ports.roster().apply(node);
         if (liveness == null) {
-            return UNKNOWN_MILLIS;
+            // If all work is leased, the expiry of its lease shows that the run is over.
+            return ports.alwaysLeased() ? OUTDATED_MILLIS : UNKNOWN_MILLIS;
         }
         if (!liveness.present()) {
             return liveness.left() ? OUTDATED_MILLIS : 0;

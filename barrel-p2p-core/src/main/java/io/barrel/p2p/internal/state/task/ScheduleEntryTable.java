@@ -28,6 +28,12 @@ public final class ScheduleEntryTable {
     /** An unchanged entry is rewritten only when its expiry is more than this short of the full retention. */
     public static final long MARGIN_MILLIS = 86_400_000L;
 
+    /**
+     * If all work is leased, the end of an occurrence takes this many steps. So it wins over an unfinished attempt that a
+     * former holder stores late.
+     */
+    private static final int FINISHING_STEPS = 8;
+
     private final String topic;
     private final StatePorts ports;
     private final long maxSkewMillis;
@@ -127,9 +133,10 @@ public final class ScheduleEntryTable {
         long retention = retentionMillis.applyAsLong(state);
         boolean isRetained = retention == 0 || before.forgottenFrom() - wall() >= retention - MARGIN_MILLIS;
         if (!isRetained || !state.equals(before.state())) {
-            int step = before.step() + 1;
+            boolean finishes = ports.alwaysLeased() && state.lastFinishedTick() > reached(name);
+            int step = before.step() + (finishes ? FINISHING_STEPS : 1);
             // After the greatest step comes the first one of the next revision.
-            put(name, before.revision() + (step == 0 ? 1 : 0), step, state);
+            put(name, before.revision() + (Integer.compareUnsigned(step, before.step()) < 0 ? 1 : 0), step, state);
         }
     }
 

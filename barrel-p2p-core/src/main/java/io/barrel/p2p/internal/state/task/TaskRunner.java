@@ -244,6 +244,8 @@ public final class TaskRunner {
         if (!isCurrent()) {
             // Others may have taken over, or know more.
             deadlines.add(task.name, now + RECHECK_MILLIS);
+        } else if (mayBeStale(task) && (state == null || !state.isStarted())) {
+            // It is reviewed when it gets the lease.
         } else if (table.entry(task.name) == null) {
             requestPlan(task, 0);
         } else if (state != null) {
@@ -253,6 +255,11 @@ public final class TaskRunner {
                 case RETRY_PENDING -> onRetryPending(task, state);
             }
         }
+    }
+
+    /** Whether the task may be with a node that is no member, whose progress a write of this node would replace. */
+    private boolean mayBeStale(LocalTask task) {
+        return ports.alwaysLeased() && task.lacksLease;
     }
 
     private boolean isCurrent() {
@@ -322,7 +329,7 @@ public final class TaskRunner {
         JobState orphaned = state.orphaned(runner, wall());
         if (orphaned.isAwaitingRetry() && !orphaned.isBlockedByPause()) {
             retry(task, orphaned);
-        } else {
+        } else if (!mayBeStale(task)) {
             table.update(task.name, orphaned);
         }
     }
@@ -338,6 +345,9 @@ public final class TaskRunner {
     }
 
     private void retry(LocalTask task, JobState state) {
+        if (mayBeStale(task)) {
+            return;
+        }
         if (state.isTooLate(state.occurrence().scheduledFor(), wall())) {
             table.update(task.name, state.abandoned(self(), "it is too late for another attempt", wall()));
         } else {

@@ -53,7 +53,8 @@ class OwnedStateTests {
                             () -> false,
                             node -> new MemberLiveness(INCARNATION, true, false),
                             new SplittableRandom(1),
-                            () -> 2),
+                            () -> 2,
+                            false),
                     new RecordingEffects<>(outputs::add));
         }
 

@@ -107,7 +107,8 @@ final class ReplicaNet {
 
         private LwwMap durableMap() {
             LongSupplier wall = () -> EPOCH + now + skew;
-            StatePorts ports = new StatePorts(id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2);
+            StatePorts ports =
+                    new StatePorts(id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2, false);
             SyncPorts sync = new SyncPorts(
                     id,
                     wall,

@@ -64,7 +64,7 @@ class ClaimReplicaFuzzTests {
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2),
+                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false),
                 (group, before, after) -> List.of(),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));

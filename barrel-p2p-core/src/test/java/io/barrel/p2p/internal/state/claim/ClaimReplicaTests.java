@@ -47,7 +47,8 @@ class ClaimReplicaTests {
                     () -> false,
                     roster::get,
                     new SplittableRandom(1),
-                    () -> 2),
+                    () -> 2,
+                    false),
             (group, before, after) -> List.of(),
             new RecordingEffects<>(outputs::add));
 

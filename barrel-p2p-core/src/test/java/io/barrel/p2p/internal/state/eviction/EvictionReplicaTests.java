@@ -47,7 +47,7 @@ class EvictionReplicaTests {
     private EvictionReplica replica() {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         StatePorts ports = new StatePorts(
-                SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1), () -> 2);
+                SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1), () -> 2, false);
         return new EvictionReplica(
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
     }

@@ -64,7 +64,8 @@ class MapsReplicaTests {
                     () -> false,
                     roster::get,
                     new Random(1),
-                    () -> 2);
+                    () -> 2,
+                    false);
             this.replica = new MapsReplica(
                     ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add));
             roster.put(this.name, new MemberLiveness(INCARNATION, true, false));

@@ -27,7 +27,7 @@ class MillionTombstones {
         HybridClock clock = new HybridClock(() -> EPOCH, Duration.ofMinutes(1));
         NodeId self = NodeId.of("orders-5abb7aef@host-1");
         StatePorts ports = new StatePorts(
-                self, 1, clock, () -> EPOCH, () -> false, node -> null, new SplittableRandom(1), () -> 2);
+                self, 1, clock, () -> EPOCH, () -> false, node -> null, new SplittableRandom(1), () -> 2, false);
         MapsReplica maps = new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(output -> {}));
         long before = heap();

@@ -77,7 +77,7 @@ class ReminderSchedulerFuzzTests {
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         StatePorts ports =
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2);
+                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false);
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
                 new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -62,7 +62,8 @@ class ReminderSchedulerTests {
             () -> false,
             node -> null,
             new Random(1),
-            () -> 2);
+            () -> 2,
+            false);
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

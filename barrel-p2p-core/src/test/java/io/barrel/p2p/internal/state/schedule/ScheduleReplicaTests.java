@@ -79,7 +79,8 @@ class ScheduleReplicaTests {
             () -> false,
             node -> node.equals(UNKNOWN) ? null : new MemberLiveness(1, false, false, true),
             new Random(1),
-            () -> 2);
+            () -> 2,
+            false);
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -60,7 +60,7 @@ class ServiceReplicaFuzzTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ServiceReplica replica = new ServiceReplica(
                 ReplicaConfig.DEFAULT,
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2),
+                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {

@@ -48,7 +48,8 @@ class ServiceReplicaTests {
                     () -> false,
                     roster::get,
                     new SplittableRandom(1),
-                    () -> 2),
+                    () -> 2,
+                    false),
             new RecordingEffects<>(outputs::add));
 
     private static long timestamp(long millis) {

@@ -73,7 +73,8 @@ class FinishedReminders {
                     () -> false,
                     node -> null,
                     new SplittableRandom(id.hashCode()),
-                    () -> 2);
+                    () -> 2,
+                    false);
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
                     name,

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.backup.Backups;
+import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.file.FileTransfer;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.leader.LeaseArbiter;
@@ -17,6 +18,7 @@ import io.barrel.p2p.spring.boot.internal.lifecycle.SyncGate;
 import io.barrel.p2p.spring.boot.internal.support.MergedAutoConfiguration;
 import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
+import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import io.barrel.p2p.spring.boot.leader.ClaimProperties;
 import io.barrel.p2p.spring.boot.leader.LeaderConfiguration;
 import io.barrel.p2p.spring.boot.map.MapConfiguration;
@@ -30,6 +32,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -92,12 +95,38 @@ final class CapabilitiesConfiguration {
     @Bean
     @MovedFrom("leader.P2pLeaderAutoConfiguration")
     PropertiesCustomizer p2pLeaseProperties(
-            LeaseProperties lease, ShedLockProperties locks, ObjectProvider<LeaseArbiter> arbiter) {
+            LeaseProperties lease,
+            ShedLockProperties locks,
+            ObjectProvider<LeaseArbiter> arbiter,
+            Environment environment) {
         return builder -> builder.with(LeaseConfig.builder()
                 .arbiter(arbiter.getIfAvailable())
                 .duration(lease.duration())
                 .lockGuarantee(locks.guarantee())
+                .always(isAlwaysLeased(Binder.get(environment), arbiter.getIfAvailable() != null))
                 .build());
+    }
+
+    /** Reads the properties itself, because those of the database have no bean while it is turned off. */
+    private static boolean isAlwaysLeased(Binder binder, boolean hasArbiter) {
+        String prefix = P2pProperties.PREFIX + ".jdbc";
+        if (!binder.bind(prefix + ".lease.always", Boolean.class).orElseGet(() -> false)) {
+            return false;
+        }
+        JdbcProperties jdbc = binder.bindOrCreate(prefix, JdbcProperties.class);
+        requireForLeases(jdbc.enabled(), "the database", "enabled");
+        requireForLeases(hasArbiter, "an arbiter for its leases", "lease.enabled");
+        requireForLeases(
+                jdbc.store().enabled(), "the store, from which a node learns what others did", "store.enabled");
+        requireForLeases(jdbc.discovery().enabled(), "discovery, which detects unreachable nodes", "discovery.enabled");
+        return true;
+    }
+
+    private static void requireForLeases(boolean present, String part, String property) {
+        if (!present) {
+            throw new InvalidConfigurationException(
+                    "jdbc.lease.always", true, "needs " + part + ": set barrel.p2p.jdbc." + property + "=true");
+        }
     }
 
     @Bean
