@@ -1,6 +1,9 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,9 @@ public final class PostgresServer extends DatabaseServer {
     private PostgresServer(Path programs, List<String> settings) throws IOException {
         this.programs = programs;
         this.settings = settings;
+        if (isRoot()) {
+            Files.setAttribute(directory, "unix:uid", NOBODY);
+        }
     }
 
     /**
@@ -36,13 +42,51 @@ public final class PostgresServer extends DatabaseServer {
     public static PostgresServer start(String... settings) throws IOException {
         Path programs = programs().orElseGet(() -> Assumptions.abort("PostgreSQL is needed: initdb and postgres"));
         PostgresServer server = new PostgresServer(programs, List.of(settings));
-        if (isRoot()) {
-            Files.setAttribute(server.directory, "unix:uid", NOBODY);
-        }
         server.initialize(server.command(
                 "initdb", "--username=test", "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync"));
         server.restart();
         return server;
+    }
+
+    /** Starts a server from a base backup of this one, with its settings: on its own, or as a streaming standby. */
+    public PostgresServer copy(boolean standby) throws IOException {
+        PostgresServer copy = new PostgresServer(programs, settings);
+        List<String> backup = copy.command(
+                "pg_basebackup",
+                "--host=127.0.0.1",
+                "--port=" + port,
+                "--username=test",
+                "--checkpoint=fast",
+                "--no-sync");
+        if (standby) {
+            backup.add("--write-recovery-conf");
+        }
+        copy.initialize(backup);
+        copy.restart();
+        return copy;
+    }
+
+    /** Starts a new server with a dump of the database at that JDBC URL. */
+    public static PostgresServer fromDump(String url) throws IOException {
+        PostgresServer server = start("fsync=off");
+        String dump = server.directory.resolve("dump").toString();
+        server.runClient("pg_dump", url, "--format=custom", "--file=" + dump);
+        server.runClient("pg_restore", server.url(server.systemDatabase()), "--create", dump);
+        return server;
+    }
+
+    private void runClient(String program, String url, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(programs.resolve(program).toString(), "--dbname=" + url.substring("jdbc:".length())));
+        command.addAll(List.of(arguments));
+        Process client = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(client.onExit().join().exitValue()).as(output).isZero();
+    }
+
+    /** The JDBC URL of this server's copy of the database at another URL. */
+    public String urlOfCopy(String url) {
+        return url.replaceFirst(":\\d+/", ":" + port + "/");
     }
 
     /** Stops it if it runs, and starts it with the same data on the same port. */

@@ -25,19 +25,24 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     private final ServerSocket listener;
-    private final int target;
+    private volatile int target;
     private final String url;
     private final Set<Socket> sockets = new HashSet<>();
     private Mode mode = Mode.FORWARD;
 
     private TcpProxy(String direct) throws IOException {
-        Matcher port = PORT.matcher(direct);
-        if (!port.find()) {
-            throw new IllegalArgumentException("Not the URL of a server on 127.0.0.1: " + direct);
-        }
+        Matcher port = port(direct);
         this.target = Integer.parseInt(port.group());
         this.listener = new ServerSocket(0, 128, InetAddress.getLoopbackAddress());
         this.url = port.replaceFirst(String.valueOf(listener.getLocalPort()));
+    }
+
+    private static Matcher port(String url) {
+        Matcher port = PORT.matcher(url);
+        if (!port.find()) {
+            throw new IllegalArgumentException("Not the URL of a server on 127.0.0.1: " + url);
+        }
+        return port;
     }
 
     /** Starts one that forwards to the server of a JDBC URL. */
@@ -54,6 +59,11 @@ public final class TcpProxy implements AutoCloseable {
     /** The JDBC URL that leads to the same database through this proxy. */
     public String url() {
         return url;
+    }
+
+    /** Leads new connections to the server of another URL, as a change in DNS does. Open ones stay where they are. */
+    public void redirect(String direct) {
+        target = Integer.parseInt(port(direct).group());
     }
 
     /** Forwards, also what {@link #blackhole()} held back, as TCP does when a partition heals. */

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 
 /**
  * Sends ten orders and ten changes of the map a second, each to any running process, and records what was acknowledged.
- * Its state belongs to its one thread until {@link #stop} has returned.
+ * Its state belongs to its one thread except while it is paused or stopped.
  */
 final class Clients {
 
@@ -52,6 +52,7 @@ final class Clients {
     private final List<String> idleKeys = new ArrayList<>();
 
     private int sequence;
+    private volatile boolean paused;
 
     /** Starts the load. No reminder is due much later than the given time from now. */
     Clients(Deployment deployment, Random random, Duration duration) {
@@ -65,7 +66,7 @@ final class Clients {
         List<ApplicationProcess> available = deployment.running().stream()
                 .filter(process -> process.pending() < MAX_PENDING)
                 .toList();
-        if (available.isEmpty()) {
+        if (paused || available.isEmpty()) {
             return;
         }
         order(any(available));
@@ -146,12 +147,36 @@ final class Clients {
         if (!load.cancel(false)) {
             load.get();
         }
+        pause();
+        thread.shutdown();
+    }
+
+    /** Sends nothing until {@link #resume}, and waits for the outcome of each request. */
+    void pause() throws ExecutionException, InterruptedException {
+        paused = true;
         CompletableFuture<?>[] all = thread.submit(() -> requests.toArray(CompletableFuture<?>[]::new))
                 .get();
         assertThat(CompletableFuture.allOf(all))
                 .as("an outcome of each request")
                 .succeedsWithin(ApplicationProcess.PATIENCE);
-        thread.shutdown();
+    }
+
+    void resume() {
+        paused = false;
+    }
+
+    /** Returns what makes the map of this moment the expected one again. Both while paused. */
+    Runnable mark() {
+        Map<String, Set<String>> then = new HashMap<>();
+        allowed.forEach((key, values) -> then.put(key, Set.copyOf(values)));
+        return () -> allowed.replaceAll((key, values) -> new HashSet<>(then.getOrDefault(key, Set.of(ABSENT))));
+    }
+
+    /** As {@link #wrongEntries(ApplicationProcess)}, for all processes that run. */
+    List<String> wrongEntries() {
+        return deployment.running().stream()
+                .flatMap(process -> wrongEntries(process).stream())
+                .toList();
     }
 
     /** The keys for which a process has a value, or none, that contradicts what was acknowledged. */
@@ -168,6 +193,9 @@ final class Clients {
                 wrong.add(key + " is " + value + " on " + process.name() + ", not " + values);
             }
         });
+        entries.keySet().stream()
+                .filter(key -> !key.isEmpty() && !allowed.containsKey(key))
+                .forEach(key -> wrong.add(key + " is on " + process.name() + ", and no client wrote it"));
         return wrong;
     }
 }

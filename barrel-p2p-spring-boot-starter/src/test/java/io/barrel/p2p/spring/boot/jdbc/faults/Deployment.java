@@ -6,6 +6,7 @@ import io.barrel.p2p.spring.boot.jdbc.PostgresServer;
 import io.barrel.p2p.spring.boot.jdbc.TcpProxy;
 import io.barrel.p2p.spring.boot.jdbc.process.ApplicationProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -23,11 +24,12 @@ final class Deployment implements AutoCloseable {
     static final int HOSTS = 3;
 
     final Path directory;
-    final PostgresServer postgres;
+    PostgresServer postgres;
+    String url;
     final UdpNetwork network = new UdpNetwork();
 
     /** Reaches the database past all partitions. */
-    final JdbcTemplate jdbc;
+    JdbcTemplate jdbc;
 
     final List<Host> hosts;
 
@@ -37,7 +39,10 @@ final class Deployment implements AutoCloseable {
     /** Processes that ended after their start, without a signal or a request to halt. */
     final List<String> crashes = new ArrayList<>();
 
-    private final boolean guarantees;
+    /** Whether the processes that start from now on lease all work. */
+    boolean alwaysLeased;
+
+    final boolean guarantees;
     private final List<ApplicationProcess> processes = new CopyOnWriteArrayList<>();
     private int failedStarts;
 
@@ -45,8 +50,8 @@ final class Deployment implements AutoCloseable {
         this.directory = directory;
         this.guarantees = guarantees;
         this.postgres = PostgresServer.start("track_commit_timestamp=on");
-        String url = postgres.newDatabase();
-        this.jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
+        this.url = postgres.newDatabase();
+        this.jdbc = jdbc(postgres);
         jdbc.execute(Shop.TABLES);
         this.hosts = IntStream.range(0, HOSTS)
                 .mapToObj(number -> new Host(number, TcpProxy.to(url)))
@@ -69,6 +74,60 @@ final class Deployment implements AutoCloseable {
             return hosts.stream()
                     .allMatch(host -> !host.signalled && host.process().hasStarted());
         });
+    }
+
+    /** The application's database on a server. */
+    JdbcTemplate jdbc(PostgresServer server) {
+        return new JdbcTemplate(new DriverManagerDataSource(server.urlOfCopy(url)));
+    }
+
+    /** Leads new connections to another server. The caller closes the former one. */
+    void switchTo(PostgresServer server) {
+        postgres = server;
+        url = server.urlOfCopy(url);
+        jdbc = jdbc(server);
+        hosts.forEach(host -> host.database.redirect(url));
+    }
+
+    void stopAll(String signal) {
+        log("all nodes get SIG" + signal);
+        hosts.forEach(host -> host.stop(signal));
+        hosts.forEach(host -> host.process().awaitExit());
+    }
+
+    /** Replaces all nodes by ones with empty disks, and turns {@link #alwaysLeased} on or off. */
+    void replaceAll(String signal) throws IOException {
+        stopAll(signal);
+        alwaysLeased = guarantees && !alwaysLeased;
+        for (Host host : hosts) {
+            host.start(true);
+        }
+        awaitAllStarted();
+    }
+
+    /** Starts a process with the same cookie on a fourth host, with a database and a directory of its own. */
+    ApplicationProcess startStaging(String name, PostgresServer server) throws IOException {
+        return launch(Files.createDirectory(directory.resolve(name)), name, name, HOSTS, server.urlOfCopy(url));
+    }
+
+    private ApplicationProcess launch(Path in, String name, String node, int host, String database) throws IOException {
+        UdpNetwork.Endpoint endpoint = network.attach(host);
+        List<String> properties = new ArrayList<>(List.of(
+                "spring.datasource.url=" + database,
+                "barrel.p2p.jdbc.enabled=" + guarantees,
+                "barrel.p2p.jdbc.lease.always=" + alwaysLeased,
+                "barrel.p2p.jdbc.initialize-schema=always",
+                "barrel.p2p.cookie=cookie-of-the-fault-test",
+                "barrel.p2p.node-name=" + node + "@shop",
+                "barrel.p2p.data-dir=data/" + node,
+                "barrel.p2p.bind-address=127.0.0.1",
+                "barrel.p2p.listen-port=" + endpoint.listenPort(),
+                "barrel.p2p.advertise-address=127.0.0.1:"
+                        + endpoint.advertised().getLocalPort()));
+        if (!guarantees) {
+            properties.add("barrel.p2p.discovery.dir=discovery");
+        }
+        return new ApplicationProcess(Shop.class.getName(), in, name, properties);
     }
 
     /** The processes that have started and not ended. Any thread. */
@@ -125,22 +184,7 @@ final class Deployment implements AutoCloseable {
             }
             String name = "p" + processes.size();
             node = empty ? name : node;
-            UdpNetwork.Endpoint endpoint = network.attach(number);
-            List<String> properties = new ArrayList<>(List.of(
-                    "spring.datasource.url=" + database.url(),
-                    "barrel.p2p.jdbc.enabled=" + guarantees,
-                    "barrel.p2p.jdbc.initialize-schema=always",
-                    "barrel.p2p.cookie=cookie-of-the-fault-test",
-                    "barrel.p2p.node-name=" + node + "@shop",
-                    "barrel.p2p.data-dir=data/" + node,
-                    "barrel.p2p.bind-address=127.0.0.1",
-                    "barrel.p2p.listen-port=" + endpoint.listenPort(),
-                    "barrel.p2p.advertise-address=127.0.0.1:"
-                            + endpoint.advertised().getLocalPort()));
-            if (!guarantees) {
-                properties.add("barrel.p2p.discovery.dir=discovery");
-            }
-            processes.add(new ApplicationProcess(Shop.class.getName(), directory, name, properties));
+            processes.add(launch(directory, name, node, number, database.url()));
             index = processes.size() - 1;
             signalled = false;
             log("  " + name + " starts on host " + number + " as " + node + "@shop");

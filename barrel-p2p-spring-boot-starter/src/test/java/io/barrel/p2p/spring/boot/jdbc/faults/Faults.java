@@ -17,7 +17,8 @@ import java.util.function.Consumer;
 
 /**
  * Plays rounds of faults. A round has one fault of a process or of the database server, and two times in three a partition
- * beside it. The seed decides the sequence, the victims and the lengths, but not what the processes do at that instant.
+ * beside it. One of the {@link Operations} follows each third round. The seed decides the sequence, the victims and the
+ * lengths, but not what the processes do at that instant.
  */
 final class Faults {
 
@@ -74,32 +75,26 @@ final class Faults {
     }
 
     /** Plays for about that long, and replaces all nodes after each quarter but the last. Leaves everything healed. */
-    void play(Duration duration) throws IOException, InterruptedException {
+    void play(Duration duration, Operations operations) throws Exception {
+        int rounds = 0;
         long begin = System.nanoTime();
         List<String> replacements = List.of("KILL", "TERM", "KILL");
         for (int quarter = 0; quarter < 4; quarter++) {
             if (quarter > 0) {
-                replaceAll(replacements.get(quarter - 1));
+                deployment.replaceAll(replacements.get(quarter - 1));
             }
             do {
                 Thread.sleep(2_000 + random.nextInt(8_000));
                 round();
+                if (++rounds % 3 == 0 && deployment.guarantees) {
+                    operations.playNext();
+                }
             } while (System.nanoTime() - begin < duration.toNanos() / 4 * (quarter + 1));
         }
     }
 
     Map<Fault, Integer> counts() {
         return counts;
-    }
-
-    private void replaceAll(String signal) throws IOException {
-        Deployment.log("all nodes get SIG" + signal + " and are replaced");
-        deployment.hosts.forEach(host -> host.stop(signal));
-        deployment.hosts.forEach(host -> host.process().awaitExit());
-        for (Host host : deployment.hosts) {
-            host.start(true);
-        }
-        deployment.awaitAllStarted();
     }
 
     private void round() throws IOException, InterruptedException {

@@ -5,10 +5,12 @@ import io.barrel.p2p.spring.boot.jdbc.faults.Journal.Kind;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -34,6 +36,26 @@ final class Outcomes {
     static List<String> ordersWithoutEffect(JdbcTemplate jdbc) {
         return jdbc.queryForList(
                 "select id from orders where not cancelled except select subject from effect", String.class);
+    }
+
+    /** Returns what remains after that time, so that the other checks are made too. */
+    static List<String> awaitNone(Duration time, Supplier<List<String>> query) throws InterruptedException {
+        long deadline = System.nanoTime() + time.toNanos();
+        List<String> remaining = query.get();
+        while (!remaining.isEmpty() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(500);
+            remaining = query.get();
+        }
+        return remaining;
+    }
+
+    static List<String> without(Collection<String> all, Set<String> excluded) {
+        return all.stream().filter(one -> !excluded.contains(one)).toList();
+    }
+
+    static List<String> effectsWithoutOrder(JdbcTemplate jdbc) {
+        return jdbc.queryForList(
+                "select subject from effect where kind = 'REMINDER' except select id from orders", String.class);
     }
 
     Set<String> orders() {

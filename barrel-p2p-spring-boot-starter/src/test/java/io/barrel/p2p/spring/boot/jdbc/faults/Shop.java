@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.jdbc.faults;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.leader.CandidacyOptions;
 import io.barrel.p2p.leader.Guarantee;
 import io.barrel.p2p.leader.LeaderElection;
@@ -17,6 +18,7 @@ import io.barrel.p2p.store.Synchronization;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -90,8 +92,17 @@ public final class Shop implements Commands {
             case "remove" -> acknowledge(map.remove(words.get(1)));
             case "entries" -> entries();
             case "leads" -> String.valueOf(sampler.isHeld());
+            case "retire-connections" -> retireConnections();
             default -> throw new IllegalArgumentException("No such command: " + words);
         };
+    }
+
+    /** As if all connections had reached the pool's maximum lifetime. Those in use stay open until they are returned. */
+    private String retireConnections() {
+        ((HikariDataSource) Objects.requireNonNull(jdbc.getDataSource()))
+                .getHikariPoolMXBean()
+                .softEvictConnections();
+        return "";
     }
 
     private String order(String id, long dueMillis, boolean commit) {
