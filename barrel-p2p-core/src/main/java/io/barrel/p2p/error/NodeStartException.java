@@ -55,6 +55,10 @@ public final class NodeStartException extends RuntimeException {
         /** A library is missing, or is of a version that does not fit. The cause, if any, is a {@link LinkageError}. */
         INCOMPATIBLE_LIBRARY,
         /** Another error stopped the node while the application was starting, and restarts did not help. */
-        UNEXPECTED_ERROR
+        UNEXPECTED_ERROR,
+        /** The data directory last ran with another database, or the tables are of a later version. */
+        DATABASE_MISMATCH,
+        /** The data directory must be compared with the database, which is down or read-only. */
+        DATABASE_UNAVAILABLE
     }
 }

@@ -3,11 +3,15 @@ package io.barrel.p2p.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.engine.MemoryConfig;
+import io.barrel.p2p.internal.io.disk.IncidentFile;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.test.internal.memory.MemoryStore;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ final class DatabaseCluster implements AutoCloseable {
     private List<String> contacts = List.of();
     MemoryConfig memory = MemoryConfig.DEFAULT;
 
+    SharedStoreConfig.Policy policy = new SharedStoreConfig.Policy(null, true);
     private boolean withDatabase;
     private int lastIndex;
 
@@ -43,7 +48,8 @@ final class DatabaseCluster implements AutoCloseable {
                     lastIndex = index;
                     node.replica(replica).contactNodes(contacts).with(memory);
                     if (withDatabase) {
-                        SharedStoreConfig config = new SharedStoreConfig(() -> database.of(index), RECONCILE_PERIOD);
+                        SharedStoreConfig config = new SharedStoreConfig(
+                                () -> database.of(index), RECONCILE_PERIOD, () -> policy, new SharedStoreView());
                         views.put(index, config.view());
                         node.with(config);
                     }
@@ -107,6 +113,16 @@ final class DatabaseCluster implements AutoCloseable {
 
     static Map<String, String> content(TestNode node) {
         return map(node).snapshot();
+    }
+
+    /** All entries that a node has set aside on its disk. */
+    static List<ReplicaEntry> setAside(TestNode node) {
+        MemoryStore disk = (MemoryStore) node.host().runtime().store(Path.of(""));
+        return disk.setAside().stream().flatMap(file -> file.entries().stream()).toList();
+    }
+
+    static List<String> incidents(TestNode node) {
+        return IncidentFile.in(node.p2p().node().orElseThrow().dataDir()).read();
     }
 
     /** Waits for a write, and returns why it failed; null if it was acknowledged. */

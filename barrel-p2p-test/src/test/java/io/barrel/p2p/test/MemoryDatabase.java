@@ -1,7 +1,9 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Digest;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.map.MapRules;
 import java.util.LinkedHashMap;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The table of a {@link SharedStore} in memory, which can be down, backed up and restored. */
@@ -23,6 +26,7 @@ final class MemoryDatabase {
 
     private Map<Key, Stored> table = new LinkedHashMap<>();
 
+    private Supplier<Map<Key, Stored>> reads = () -> table;
     LongSupplier wallMillis = () -> 0;
 
     /** The indexes of the nodes that cannot reach it. */
@@ -39,9 +43,18 @@ final class MemoryDatabase {
         return () -> table = new LinkedHashMap<>(copy);
     }
 
-    /** How many rows it has, without checkpoints and those that are set aside. */
+    /** Serves rows from a replica that gets no more changes. Returns what ends that. */
+    Runnable freezeReads() {
+        Map<Key, Stored> copy = new LinkedHashMap<>(table);
+        reads = () -> copy;
+        return () -> reads = () -> table;
+    }
+
+    /** How many rows it has, without checkpoints, its identity and those that are set aside. */
     long rows() {
-        return table.values().stream()
+        return table.entrySet().stream()
+                .filter(row -> !row.getKey().stateName().equals(StoreIdentity.STATE))
+                .map(Map.Entry::getValue)
                 .filter(stored -> !stored.setAside() && stored.row().bucket() >= 0)
                 .count();
     }
@@ -59,7 +72,7 @@ final class MemoryDatabase {
         return new SharedStore() {
             private Stream<SharedRow> rowsOf(String stateName) {
                 statement();
-                return table.entrySet().stream()
+                return reads.get().entrySet().stream()
                         .filter(entry -> entry.getKey().stateName().equals(stateName)
                                 && !entry.getValue().setAside())
                         .map(entry -> entry.getValue().row());

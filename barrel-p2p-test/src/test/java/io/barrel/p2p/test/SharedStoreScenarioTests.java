@@ -32,6 +32,11 @@ class SharedStoreScenarioTests {
     private static final int KEYS = 12;
     private static final int STEPS = 60;
 
+    /** The first kinds of faults need no backup. */
+    private static final int ORDINARY_FAULTS = 8;
+
+    private static final int ALL_FAULTS = 14;
+
     /** The values that each key may have: the last acknowledged one, and those of later writes that failed. */
     private final Map<String, Set<String>> possible = new TreeMap<>();
 
@@ -58,15 +63,73 @@ class SharedStoreScenarioTests {
             IntStream.range(0, KEYS).forEach(key -> possible.put("key" + key, new HashSet<>(Set.of(ABSENT))));
             for (int step = 0; step < STEPS; step++) {
                 write("value" + step);
-                steps.add(disturb());
+                steps.add(disturb(ALL_FAULTS));
                 cluster.nodes.advance(Duration.ofMillis(random.nextInt(1, 3_000)));
             }
             scaleToZero();
         }
     }
 
+    /** A wrong "the table has gone back" would lose what only a disk has. */
+    @Test
+    void nothingIsSetAsideWithoutARestore() {
+        try (cluster) {
+            cluster.roll(true);
+            IntStream.range(0, KEYS).forEach(key -> possible.put("key" + key, new HashSet<>(Set.of(ABSENT))));
+            for (int step = 0; step < STEPS; step++) {
+                write("value" + step);
+                cluster.nodes.advance(Duration.ofMillis(random.nextInt(1 << random.nextInt(12))));
+                steps.add(random.nextBoolean() ? disturb(ORDINARY_FAULTS) : disturbKeepingDisks());
+                running().forEach(this::checkNothingSetAside);
+            }
+            heal();
+            stopped().forEach(cluster.nodes::restart);
+            cluster.nodes.advance(DatabaseCluster.RECONCILE_PERIOD.multipliedBy(2));
+            running().forEach(this::check);
+            running().forEach(this::checkNothingSetAside);
+        }
+    }
+
+    private String disturbKeepingDisks() {
+        int kind = random.nextInt(8);
+        switch (kind) {
+            case 0 -> cluster.nodes.crash(anyNode());
+            case 1 -> cluster.nodes.stop(anyNode());
+            case 2 -> running().forEach(random.nextBoolean() ? cluster.nodes::crash : cluster.nodes::stop);
+            case 3 -> stopped().forEach(cluster.nodes::restart);
+            case 4 -> {
+                long step = random.nextLong(-30_000, 30_000);
+                cluster.database.wallMillis = () -> cluster.nodes.clock().millis() + step;
+            }
+            default -> heal();
+        }
+        if (running().isEmpty()) {
+            cluster.nodes.advance(Duration.ofSeconds(1L << random.nextInt(14)));
+            cluster.nodes.restart(stopped().get(random.nextInt(stopped().size())));
+        }
+        return "restart " + kind;
+    }
+
+    private void checkNothingSetAside(TestNode node) {
+        assertThat(DatabaseCluster.setAside(node))
+                .as("%s after %s", node.name(), steps)
+                .isEmpty();
+        assertThat(DatabaseCluster.incidents(node))
+                .as("%s after %s", node.name(), steps)
+                .isEmpty();
+        assertThat(cluster.database.rowsSetAside()).isZero();
+    }
+
+    private List<TestNode> running() {
+        return cluster.nodes.nodes().stream().filter(TestNode::isUp).toList();
+    }
+
+    private List<TestNode> stopped() {
+        return cluster.nodes.nodes().stream().filter(node -> !node.isUp()).toList();
+    }
+
     private TestNode anyNode() {
-        List<TestNode> nodes = cluster.nodes.nodes();
+        List<TestNode> nodes = running();
         return nodes.get(random.nextInt(nodes.size()));
     }
 
@@ -95,12 +158,12 @@ class SharedStoreScenarioTests {
         }
     }
 
-    private String disturb() {
+    private String disturb(int kinds) {
         TestNode node = anyNode();
         int index = cluster.index(node);
-        int size = cluster.nodes.nodes().size();
+        int size = running().size();
         MemoryDatabase database = cluster.database;
-        int kind = random.nextInt(14);
+        int kind = random.nextInt(kinds);
         switch (kind) {
             case 0, 1 -> {
                 if (size < 4) {

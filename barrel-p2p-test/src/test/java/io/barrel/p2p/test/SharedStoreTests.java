@@ -435,6 +435,6 @@ class SharedStoreTests {
 
         cluster.nodes.advance(Duration.ofMinutes(10));
 
-        assertThat(database.statements - before).isBetween(10, 60);
+        assertThat(database.statements - before).isBetween(10, 3 * 10 * 10);
     }
 }

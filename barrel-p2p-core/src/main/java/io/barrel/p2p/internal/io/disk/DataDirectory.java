@@ -238,7 +238,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static Optional<NodeId> storedName(Path file) {
         try {
-            return Optional.ofNullable(read(file)).map(text -> NodeId.of(UserText.value(text)));
+            return Optional.ofNullable(read(file, NodeStateFile.HEADER)).map(text -> NodeId.of(UserText.value(text)));
         } catch (MalformedInputException e) {
             throw damaged(file, e);
         }
@@ -246,7 +246,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private @Nullable NodeStateFile readState() {
         Path file = path.resolve(STATE_FILE);
-        String text = read(file);
+        String text = read(file, NodeStateFile.HEADER);
         try {
             return text == null ? null : NodeStateFile.parse(text);
         } catch (MalformedInputException e) {
@@ -254,13 +254,13 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static @Nullable String read(Path file) {
+    static @Nullable String read(Path file, String header) {
         if (!Files.exists(file)) {
             return null;
         }
         try {
-            return UserText.decode(FormatVersion.requireSupported(
-                    file, SecureFiles.readBounded(file, MAX_BYTES), NodeStateFile.HEADER));
+            return UserText.decode(
+                    FormatVersion.requireSupported(file, SecureFiles.readBounded(file, MAX_BYTES), header));
         } catch (IOException e) {
             throw SecureFiles.unreadable(file, e);
         } catch (MalformedInputException e) {
@@ -268,7 +268,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static NodeStartException damaged(Path file, MalformedInputException cause) {
+    static NodeStartException damaged(Path file, MalformedInputException cause) {
         return new NodeStartException(
                 Kind.UNREADABLE_FILE,
                 "The file " + file + " cannot be read: " + cause.getMessage() + ".",
@@ -276,7 +276,7 @@ public final class DataDirectory implements AutoCloseable {
                 cause);
     }
 
-    private static NodeStartException notWritable(Path path, IOException cause) {
+    static NodeStartException notWritable(Path path, IOException cause) {
         return new NodeStartException(
                 Kind.DIRECTORY_NOT_WRITABLE,
                 "The data directory " + path + " cannot be created or written: " + cause + ".",

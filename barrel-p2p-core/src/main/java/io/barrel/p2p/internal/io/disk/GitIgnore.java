@@ -28,6 +28,8 @@ final class GitIgnore {
             "lock",
             "node.name",
             "node.state",
+            "database.state",
+            "database.incidents",
             "keys",
             "quic",
             "discovery",

@@ -11,8 +11,8 @@ import java.util.List;
 public interface EntryStore {
 
     /**
-     * Reads all entries, {@linkplain ReplicaEntry#isArchived archived} ones with that mark. Called once,
-     * before any other method.
+     * Reads all entries, {@linkplain ReplicaEntry#isArchived archived} ones with that mark. Called before any
+     * other method, and not after the node has started.
      *
      * @throws io.barrel.p2p.error.NodeStartException if it cannot be read, or was written by a later version
      */

@@ -29,6 +29,16 @@ public record SharedRow(ReplicaEntry entry, long checksum) {
         return new SharedRow(entry, (removal ? hash << CHECKSUM_SHIFT : hash) >>> CHECKSUM_SHIFT);
     }
 
+    /** Whether it is the row of a removal. */
+    public boolean isRemoval() {
+        return checksum == of(entry, true).checksum;
+    }
+
+    /** Whether an entry with its key would replace it. */
+    public boolean isOlderThan(ReplicaEntry other) {
+        return DurableEntryTable.isOlder(entry, other);
+    }
+
     /** The first 12 bits of the hash of its key. */
     public int bucket() {
         return entry.key().isEmpty() ? CHECKPOINT_BUCKET : (int) (entry.keyHash() >>> BUCKET_SHIFT);

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,13 @@ public interface SharedStore {
      * @param bytes the sum of their {@link ReplicaEntry#bytes}
      * @param checksum the sum of their checksums
      */
-    record Digest(int bucket, int rows, long bytes, long checksum) {}
+    record Digest(int bucket, int rows, long bytes, long checksum) {
+
+        /** The buckets of these digests, in groups that are small enough to be read at once. */
+        public static Collection<List<Integer>> pages(List<Digest> digests) {
+            return new BucketDigests().differences(digests);
+        }
+    }
 
     /**
      * A row is from the future if its {@link SharedRow#writtenAt} is more than {@code maxSkewMillis} ahead of both this time of

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,7 @@ public record StoreCheckpoint(long at, ReplicaSummary copy, int tombstones, Node
     private static final int BYTES = 3 * Long.BYTES + 2 * Integer.BYTES;
 
     /** Reads one; null if there is no entry, or it has another form. */
-    static @Nullable StoreCheckpoint of(@Nullable ReplicaEntry entry) {
+    public static @Nullable StoreCheckpoint of(@Nullable ReplicaEntry entry) {
         ByteString value = entry == null ? null : entry.value();
         if (entry == null || value == null || value.size() <= BYTES) {
             return null;
@@ -37,6 +38,13 @@ public record StoreCheckpoint(long at, ReplicaSummary copy, int tombstones, Node
                 new ReplicaSummary(from.getLong(), from.getLong(), from.getLong(), 0, false, from.getInt(), true),
                 from.getInt(),
                 node);
+    }
+
+    /** Whether the entries of a disk descend from the same copy. */
+    public boolean hasLineageOf(List<ReplicaEntry> disk) {
+        ReplicaHistory history = new ReplicaHistory(() -> at, output -> {});
+        disk.stream().filter(entry -> entry.key().equals(ReplicaHistory.KEY)).forEach(history::restore);
+        return history.lineage() == copy.lineage();
     }
 
     /** Its row, whose version is its time. */

@@ -20,12 +20,14 @@ import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.rpc.Exchange;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
 import io.barrel.p2p.internal.runtime.delivery.EventDispatcher;
 import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.storage.OpenedStore;
+import io.barrel.p2p.internal.runtime.storage.StartupCheck;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.revocation.RevocationRegistry;
 import io.barrel.p2p.security.PublicKey;
@@ -36,9 +38,13 @@ import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -97,6 +103,7 @@ public final class NodeContext {
             data.keepOutOfGit(List.of(keyDir(), certDir()));
             NodeId node = keys.node();
             this.store = OpenedStore.open(entries, shared.storeStatus);
+            checkAgainstDatabase(random);
             this.incarnation = new AtomicLong(data.nextIncarnation(
                     node,
                     new HybridClock(runtime.clock()::millis, config.replica().maxClockSkew())));
@@ -124,6 +131,24 @@ public final class NodeContext {
         } catch (RuntimeException | Error e) {
             release(entries, opened);
             throw e;
+        }
+    }
+
+    private void checkAgainstDatabase(SecureRandom random) {
+        shared.options(SharedStoreConfig.class)
+                .ifPresentOrElse(
+                        database -> new StartupCheck(database, store, data.path(), random, this::sleep).run(),
+                        () -> StartupCheck.skip(data.path()));
+    }
+
+    private void sleep(Duration duration) {
+        try {
+            runtime.await(new CompletableFuture<>(), duration);
+        } catch (TimeoutException | ExecutionException expected) {
+            // Nothing completes that future.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the start was interrupted", e);
         }
     }
 

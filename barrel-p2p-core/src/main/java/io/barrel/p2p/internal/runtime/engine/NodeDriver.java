@@ -54,7 +54,6 @@ import io.barrel.p2p.internal.runtime.link.WatchedLinks;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.NodeTimers;
-import io.barrel.p2p.internal.runtime.storage.StoreWriter;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
@@ -70,7 +69,6 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");
 
     private final NodeContext context;
-    private final StoreWriter store;
     private final SyncDriver sync;
     private final RevocationManager revoking;
     private final LocalIncarnation localIncarnation;
@@ -113,13 +111,11 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
      */
     NodeDriver(
             NodeContext context,
-            StoreWriter store,
             SyncDriver sync,
             RevocationManager revoking,
             LocalIncarnation localIncarnation,
             Runnable clockSet) {
         this.context = context;
-        this.store = store;
         this.sync = sync;
         this.revoking = revoking;
         this.localIncarnation = localIncarnation;
@@ -462,7 +458,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         } else if (output instanceof StateOutput.Notify notify) {
             context.capabilities.onNotice(notify.notice());
         } else if (output instanceof NodeOutput.Persist keep) {
-            store.enqueue(keep);
+            sync.persist(keep);
         } else if (output instanceof NodeOutput.SyncEvent of && of.output() instanceof SyncOutput.OfSharedStore) {
             sync.apply(of);
         } else if (output instanceof NodeOutput.SyncEvent || output instanceof NodeOutput.HandedOver) {

@@ -120,6 +120,8 @@ public final class NodeEngine
                 .options(SharedStoreConfig.class)
                 .map(config -> new SharedStoreDriver(
                         config,
+                        context.data.path(),
+                        store,
                         threads.sharedStore,
                         loop,
                         requests,
@@ -141,7 +143,7 @@ public final class NodeEngine
                 requests,
                 this::feed);
         this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
-        this.driver = new NodeDriver(context, store, sync, revocationManager, incarnations, this::clockSet);
+        this.driver = new NodeDriver(context, sync, revocationManager, incarnations, this::clockSet);
         this.messaging = Optional.of(driver.messages());
         this.maintenance = new NodeMaintenance(context, driver);
         this.joinLeave = new JoinLeaveRequests(self, driver, maintenance.announcement(), requests);

@@ -54,7 +54,7 @@ public interface NodeRuntime {
     SecureRandom secureRandom();
 
     /**
-     * Waits until a future is done, for a limited time. Called by the thread that stops a node, never on its loop.
+     * Waits until a future is done, for a limited time. Called by the thread that starts or stops a node, never on its loop.
      *
      * @throws ExecutionException if it completed exceptionally
      * @throws TimeoutException if it is not done in time

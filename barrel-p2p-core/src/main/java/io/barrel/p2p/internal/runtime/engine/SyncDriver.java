@@ -144,6 +144,13 @@ final class SyncDriver {
                         () -> new IllegalStateException(self + " stopped")));
     }
 
+    void persist(NodeOutput.Persist change) {
+        store.enqueue(change);
+        if (sharedStore != null && change.entry() != null && !change.key().isEmpty() && !change.deferrable()) {
+            sharedStore.onChange();
+        }
+    }
+
     void apply(NodeOutput output) {
         if (output instanceof NodeOutput.SyncEvent of) {
             apply(of.stateName(), of.output());

@@ -29,7 +29,7 @@ public final class SharedStoreMeters {
                 .description("Failed database calls and refused writes")
                 .register(registry);
         FunctionCounter.builder(PREFIX + "set.aside", view, SharedStoreView::setAside)
-                .description("Rows that were set aside because the database was older than the tombstones")
+                .description("Rows and entries set aside because the database was restored, outdated or replaced")
                 .register(registry);
     }
 }

@@ -1,8 +1,13 @@
 package io.barrel.p2p.internal.runtime.storage;
 
+import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.io.storage.StoredEntries;
+import io.barrel.p2p.internal.node.NodeOutput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreStatus;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +39,27 @@ public final class OpenedStore {
     /** Shows operators the state of the store. */
     public StoreStatus status() {
         return status;
+    }
+
+    /** The entries of a state at the start, until they are handed out. */
+    List<ReplicaEntry> entries(String stateName) {
+        return Objects.requireNonNull(content.get()).entries().getOrDefault(stateName, List.of());
+    }
+
+    /** Whether the states have at most their notes about themselves. */
+    boolean isEmpty() {
+        return DurableStates.NAMES.stream()
+                .flatMap(name -> entries(name).stream())
+                .allMatch(entry -> entry.key().isEmpty());
+    }
+
+    /** Deletes the entries of the states, all or none, so that the node starts as with an empty disk. */
+    void clear() {
+        store.write(DurableStates.NAMES.stream()
+                .flatMap(name -> entries(name).stream().map(entry -> new NodeOutput.Persist(name, entry.key(), null)))
+                .toList());
+        content.set(store.load());
+        status.loaded(status.damaged().orElse(null), store.entries(), store.bytes());
     }
 
     /**

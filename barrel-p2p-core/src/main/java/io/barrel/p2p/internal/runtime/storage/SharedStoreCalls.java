@@ -132,7 +132,7 @@ final class SharedStoreCalls {
                 cause);
     }
 
-    private static String rootMessage(Throwable failure) {
+    static String rootMessage(Throwable failure) {
         Throwable root = failure;
         for (int depth = 0; depth < 8 && root.getCause() != null; depth++) {
             root = root.getCause();

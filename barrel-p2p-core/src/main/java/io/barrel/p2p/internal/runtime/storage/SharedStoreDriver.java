@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.storage;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.NodeInput;
@@ -13,8 +14,11 @@ import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +55,8 @@ public final class SharedStoreDriver {
     private final Consumer<NodeInput> machine;
     private final SharedStoreCalls calls;
     private final SharedStoreWriter writer;
+    private final RestoreMonitor restores;
+    private final EndedReminders endedReminders;
     private final ReconciliationLog reconciliations;
     private final InFlightLimit limit =
             new InFlightLimit("changes to be written to the database", GroupCommit.MAX_CALLERS);
@@ -73,6 +79,7 @@ public final class SharedStoreDriver {
     /**
      * Creates it; the store is not called yet.
      *
+     * @param directory the data directory, which has passed its {@link StartupCheck}
      * @param thread runs one task at a time; closed by {@link #close}
      * @param clock the present time of this node, with its bound on skew
      * @param machine takes inputs, on the loop
@@ -80,6 +87,8 @@ public final class SharedStoreDriver {
      */
     public SharedStoreDriver(
             SharedStoreConfig config,
+            Path directory,
+            StoreWriter disk,
             ExecutorService thread,
             Loop loop,
             LoopCallQueue requests,
@@ -97,16 +106,35 @@ public final class SharedStoreDriver {
         this.writer = new SharedStoreWriter(
                 calls, view, loop, clock, Math.min(memory, GroupCommit.MAX_PENDING_BYTES), () -> listener.run());
         this.reconciliations = new ReconciliationLog(view);
+        LostCommitDetector detector =
+                new LostCommitDetector(config, directory, () -> requests.post(this::onCommitsLost));
+        this.restores = new RestoreMonitor(detector, calls, loop, this::reconcile);
+        this.endedReminders = new EndedReminders(disk, IncidentFile.in(directory), view);
+    }
+
+    /** An entry of this node's copy has changed, whichever node wrote it. */
+    public void onChange() {
+        restores.onChange();
+    }
+
+    private void onCommitsLost() {
+        reconcile(MapsReplica.NAME);
+        endedReminders.onLoss(reconcile(ScheduleReplica.NAME));
     }
 
     /** Applies an output of a state. */
     public void apply(String stateName, SharedStoreOutput output) {
+        endedReminders.onOutput(stateName, output);
         if (output instanceof SharedStoreOutput.Write write) {
             if (!writer.enqueue(stateName, write.row())) {
                 onOverflow(stateName);
             }
         } else if (output instanceof SharedStoreOutput.ReadHead) {
-            call(stateName, store -> new SharedStoreInput.HeadRead(store.head(stateName)));
+            restores.start();
+            call(stateName, store -> {
+                restores.checkNow(store);
+                return new SharedStoreInput.HeadRead(store.head(stateName));
+            });
         } else if (output instanceof SharedStoreOutput.ReadDigests) {
             call(stateName, store -> new SharedStoreInput.DigestsRead(store.digests(stateName)));
         } else if (output instanceof SharedStoreOutput.ReadRows read) {
@@ -148,12 +176,14 @@ public final class SharedStoreDriver {
             public void onSuccess(SharedStoreInput result) {
                 reconciliations.onSetAside(
                         stateName, result instanceof SharedStoreInput.Repaired of ? of.setAside() : 0);
+                endedReminders.onResult(stateName, result);
                 feed(stateName, result);
             }
 
             @Override
             public void onFailure(StoreException failure) {
                 onTimeout(failure);
+                endedReminders.flush();
                 feed(stateName, new SharedStoreInput.Failed());
             }
 
@@ -294,6 +324,6 @@ public final class SharedStoreDriver {
 
     /** Writes what waits, and closes the store and its thread. After the loop has ended. */
     public void close(long graceMillis) {
-        writer.close(graceMillis);
+        writer.close(restores::close, graceMillis);
     }
 }

@@ -10,6 +10,7 @@ import io.barrel.p2p.store.StoreException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -191,10 +192,11 @@ final class SharedStoreWriter {
                         : new SharedStoreView.Backlog(inFlight.size + pending.size, inFlight.since));
     }
 
-    /** Writes what waits, and closes the store. After the loop has ended. */
-    void close(long graceMillis) {
+    /** Writes what waits, makes a last call, and closes the store. After the loop has ended. */
+    void close(Consumer<SharedStore> then, long graceMillis) {
         Rows last = commits.unwritten();
         SharedStore.SkewLimit limit = clock.get();
-        calls.close(problem == null && !held ? store -> last.writeTo(store, limit) : store -> {}, graceMillis);
+        Consumer<SharedStore> write = store -> last.writeTo(store, limit);
+        calls.close(problem == null && !held ? write.andThen(then) : store -> {}, graceMillis);
     }
 }

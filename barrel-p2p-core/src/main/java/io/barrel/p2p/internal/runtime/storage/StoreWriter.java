@@ -115,9 +115,25 @@ public final class StoreWriter {
         commits.schedule();
     }
 
-    /** Writes entries to a separate file, before the changes that follow. */
+    /** Writes the entries of a stale copy to a separate file, before the changes that follow. */
     public void setAside(String stateName, List<ReplicaEntry> entries) {
-        commits.pending().toSetAside().add(new WriteBatch.SetAsideEntries(stateName, entries));
+        setAside(
+                stateName,
+                entries,
+                file -> log.atWarn()
+                        .addKeyValue("filePath", file)
+                        .log(
+                                "This node was down for longer than its cluster keeps tombstones, and has copied its {} afresh."
+                                        + " {} entries that the cluster does not have are now in {}. They were probably"
+                                        + " removed meanwhile; if not, import them from that file",
+                                DurableStates.noun(stateName),
+                                entries.size(),
+                                file));
+    }
+
+    /** The same for another reason; {@code report} gets the file, on the disk's thread. */
+    void setAside(String stateName, List<ReplicaEntry> entries, Consumer<Path> report) {
+        commits.pending().toSetAside().add(new WriteBatch.SetAsideEntries(stateName, entries, report));
         commits.schedule();
     }
 
@@ -172,15 +188,7 @@ public final class StoreWriter {
         for (WriteBatch.SetAsideEntries next = left.peek(); next != null; next = left.peek()) {
             Path file = store.setAside(next.stateName(), next.entries());
             left.remove();
-            log.atWarn()
-                    .addKeyValue("filePath", file)
-                    .log(
-                            "This node was down for longer than its cluster keeps tombstones, and has copied its {} afresh."
-                                    + " {} entries that the cluster does not have are now in {}. They were probably"
-                                    + " removed meanwhile; if not, import them from that file",
-                            DurableStates.noun(next.stateName()),
-                            next.entries().size(),
-                            file);
+            next.report().accept(file);
         }
     }
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.runtime.storage;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
 
 /**
  * The changes of one transaction, the last one of each key, and the requests that wait for them. An entry that is
@@ -25,7 +27,7 @@ final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
     private long bytes;
 
     /** Entries of a replicated state that go to a file of their own, before the changes delete them. */
-    record SetAsideEntries(String stateName, List<ReplicaEntry> entries) {}
+    record SetAsideEntries(String stateName, List<ReplicaEntry> entries, Consumer<Path> report) {}
 
     private record RowKey(String stateName, ByteString key) {}
 

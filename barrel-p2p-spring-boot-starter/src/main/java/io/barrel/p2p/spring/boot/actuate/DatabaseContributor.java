@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
@@ -30,6 +32,19 @@ final class DatabaseContributor implements EndpointContributor {
         endpoint.line("database", this::describe);
         endpoint.section("database", this::describe);
         endpoint.check(this::problems);
+        endpoint.check(this::incidents);
+    }
+
+    private Stream<Problem> incidents() {
+        IncidentFile file = IncidentFile.in(beans.getBean(BarrelP2pConfig.class).dataDir());
+        return file.read().stream()
+                .map(incident -> Problem.warning(
+                        "database_diverged",
+                        "database",
+                        "store",
+                        incident,
+                        "Check the application's data of that time. Then acknowledge this by deleting " + file.path()
+                                + "."));
     }
 
     private Stream<Problem> problems() {

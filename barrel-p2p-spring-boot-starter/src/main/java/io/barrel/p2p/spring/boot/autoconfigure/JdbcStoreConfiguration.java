@@ -1,9 +1,13 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
+import io.barrel.p2p.spring.boot.internal.jdbc.Dialect;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcSharedStore;
+import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -11,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Keeps maps, reminders and jobs in the application's database. */
 @Configuration(proxyBeanMethods = false)
@@ -21,7 +26,18 @@ final class JdbcStoreConfiguration {
     @Bean
     SharedStoreConfig p2pSharedStore(Database database, JdbcProperties properties) {
         return new SharedStoreConfig(
-                () -> new JdbcSharedStore(database), properties.store().reconcilePeriod());
+                () -> new JdbcSharedStore(database),
+                properties.store().reconcilePeriod(),
+                SingletonSupplier.of(() -> policy(database, properties))::obtain,
+                new SharedStoreView());
+    }
+
+    /** H2 writes its file up to half a second after a commit. */
+    private static SharedStoreConfig.Policy policy(Database database, JdbcProperties properties) {
+        OnConflict chosen = properties.store().onConflict();
+        boolean h2 = database.dialect() == Dialect.H2;
+        boolean merges = chosen == null && (properties.moved() || (h2 && new Schema(database).isEmbedded()));
+        return new SharedStoreConfig.Policy(merges ? OnConflict.MERGE : chosen, !h2);
     }
 
     @Bean

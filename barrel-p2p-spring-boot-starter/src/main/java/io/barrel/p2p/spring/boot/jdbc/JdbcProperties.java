@@ -1,9 +1,11 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
 import io.barrel.p2p.internal.base.error.ConfigChecks;
+import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.jdbc.JdbcFenceProperties.InitializeSchema;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -44,10 +46,12 @@ public record JdbcProperties(
      *
      * @param enabled Whether to store maps, reminders and jobs in table p2p_entry.
      * @param reconcilePeriod Interval between reconciliations of table and cluster.
+     * @param onConflict What wins if the data directory is of another database, or ahead of a restored one.
      */
     public record Store(
             @DefaultValue("true") boolean enabled,
-            @DefaultValue("2m") Duration reconcilePeriod) {
+            @DefaultValue("2m") Duration reconcilePeriod,
+            @Nullable OnConflict onConflict) {
 
         /** Checks the bounds. */
         public Store {

@@ -1,0 +1,96 @@
+package io.barrel.p2p.internal.runtime.storage;
+
+import io.barrel.p2p.internal.io.disk.IncidentFile;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SharedRow;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreInput;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * After the database has lost commits, collects the reminders that it shows as pending and the cluster as ended: their effects
+ * may be lost too. It follows the reconciliation that overwrites them. On the loop.
+ */
+final class EndedReminders {
+
+    /** More bytes go to a further file. */
+    private static final long MAX_BYTES = 4 << 20;
+
+    private final StoreWriter disk;
+    private final IncidentFile incidents;
+    private final SharedStoreView view;
+    private final Map<ByteString, ReplicaEntry> ended = new LinkedHashMap<>();
+    private List<SharedRow> page = List.of();
+    private long bytes;
+
+    /** The id of the reconciliation that repairs the last loss; 0 if it has. */
+    private long repairId;
+
+    EndedReminders(StoreWriter disk, IncidentFile incidents, SharedStoreView view) {
+        this.disk = disk;
+        this.incidents = incidents;
+        this.view = view;
+    }
+
+    void onLoss(long reconciliationId) {
+        repairId = reconciliationId;
+    }
+
+    void onResult(String stateName, SharedStoreInput result) {
+        if (stateName.equals(ScheduleReplica.NAME)) {
+            page = repairId != 0 && result instanceof SharedStoreInput.RowsRead read ? read.rows() : List.of();
+        }
+    }
+
+    void onOutput(String stateName, SharedStoreOutput output) {
+        if (repairId == 0 || !stateName.equals(ScheduleReplica.NAME)) {
+            return;
+        }
+        if (output instanceof SharedStoreOutput.Repair repair) {
+            onRepair(repair.write());
+        }
+        if (output instanceof SharedStoreOutput.Reconciled result && result.id() >= repairId) {
+            repairId = 0;
+            flush();
+        }
+    }
+
+    private void onRepair(List<SharedRow> written) {
+        Set<ByteString> removed = written.stream()
+                .filter(SharedRow::isRemoval)
+                .map(row -> row.entry().key())
+                .collect(Collectors.toSet());
+        for (SharedRow row : page) {
+            if (!row.isRemoval() && removed.contains(row.entry().key())) {
+                ended.put(row.entry().key(), row.entry());
+                bytes += row.entry().bytes();
+            }
+        }
+        page = List.of();
+        if (bytes > MAX_BYTES) {
+            flush();
+        }
+    }
+
+    void flush() {
+        if (!ended.isEmpty()) {
+            int count = ended.size();
+            view.onSetAside(count);
+            disk.setAside(
+                    ScheduleReplica.NAME,
+                    List.copyOf(ended.values()),
+                    file -> incidents.add(count
+                            + " reminders fired or were cancelled in the time that the database has lost, so"
+                            + " their effects may be gone. To fire them again, import " + file + " with overwrite."));
+            ended.clear();
+            bytes = 0;
+        }
+    }
+}

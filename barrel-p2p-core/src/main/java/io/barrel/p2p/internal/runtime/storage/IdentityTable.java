@@ -1,0 +1,64 @@
+package io.barrel.p2p.internal.runtime.storage;
+
+import io.barrel.p2p.internal.protocol.replica.OnConflict;
+import io.barrel.p2p.internal.protocol.replica.SharedRow;
+import io.barrel.p2p.internal.protocol.replica.SharedStore;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Reads and writes the rows of a {@link StoreIdentity}. Blocks and fails as the store does. */
+record IdentityTable(SharedStore store) {
+
+    /** The versions of these rows are counters, which are never from the future. */
+    private static final SharedStore.SkewLimit NO_LIMIT = new SharedStore.SkewLimit(0, Long.MAX_VALUE >> 8);
+
+    /** The store's time, in milliseconds since 1970. */
+    long now() {
+        return store.head(StoreIdentity.STATE).millis();
+    }
+
+    /** All rows, as of one moment. */
+    StoreIdentity readAll(long directory) {
+        Set<Integer> buckets = new TreeSet<>(StoreIdentity.buckets(directory));
+        store.digests(StoreIdentity.STATE).forEach(digest -> buckets.add(digest.bucket()));
+        return new StoreIdentity(store.read(StoreIdentity.STATE, List.copyOf(buckets)));
+    }
+
+    /** The store id and the counters that concern a directory, in one statement. */
+    StoreIdentity read(long directory) {
+        return new StoreIdentity(store.read(StoreIdentity.STATE, StoreIdentity.buckets(directory)));
+    }
+
+    /**
+     * All rows, from a server that has all commits until now: a proxy may send reads to a replica. Tables that have no
+     * store id get the given one.
+     *
+     * @return empty if the replica lags
+     */
+    Optional<StoreIdentity> readCurrent(long directory, long storeId) {
+        long probe = Math.max(now(), readAll(directory).counter(Kind.PROBE, 0) + 1);
+        write(Kind.STORE.row(0, StoreIdentity.FORMAT, storeId), Kind.PROBE.row(0, probe, 0));
+        return Optional.of(readAll(directory)).filter(rows -> rows.counter(Kind.PROBE, 0) >= probe);
+    }
+
+    /** Records what was decided about the commits that were lost after {@code since}, of which {@code lost} is one. */
+    void recordLoss(OnConflict verdict, long since, long lost) {
+        long until = Math.max(now(), lost + 1);
+        Kind kind = verdict == OnConflict.MERGE ? Kind.MERGED : Kind.REVERTED;
+        write(kind.row(until, until, since), Kind.LATEST.row(0, until, 0));
+    }
+
+    void write(SharedRow... rows) {
+        store.write(StoreIdentity.STATE, List.of(rows), NO_LIMIT);
+    }
+
+    static String describeLoss(long since, long lost) {
+        return "The database has lost commits between " + Instant.ofEpochMilli(since) + " and at least "
+                + Instant.ofEpochMilli(lost) + ": it was restored from a backup, or replaced by a replica or a copy.";
+    }
+}

@@ -1,0 +1,124 @@
+package io.barrel.p2p.internal.runtime.storage;
+
+import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.io.disk.DatabaseStateFile;
+import io.barrel.p2p.internal.io.disk.IncidentFile;
+import io.barrel.p2p.internal.protocol.replica.OnConflict;
+import io.barrel.p2p.internal.protocol.replica.SharedStore;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Notices when the {@link SharedStore} of a running node goes back or is replaced. It commits a counter after changes, and keeps
+ * it in the data directory for the next {@link StartupCheck}. On the store's thread; each method may be repeated after a failure.
+ */
+final class LostCommitDetector {
+
+    /** How often the counter is read at rest. */
+    static final long PERIOD_MILLIS = 10_000;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
+
+    private final SharedStoreConfig config;
+    private final Path directory;
+    private final Runnable onLoss;
+
+    private DatabaseStateFile state;
+    private long firstCounter;
+    private boolean diskFailing;
+
+    LostCommitDetector(SharedStoreConfig config, Path directory, Runnable onLoss) {
+        this.config = config;
+        this.directory = directory;
+        this.onLoss = onLoss;
+        this.state = DatabaseStateFile.read(directory).orElseThrow();
+    }
+
+    /**
+     * Checks that the store has the last counter, and commits the next one if there were changes.
+     *
+     * @return false if that must be repeated, because a read replica lags
+     */
+    boolean check(SharedStore store, boolean changed) {
+        IdentityTable table = new IdentityTable(store);
+        StoreIdentity rows = table.read(state.directoryId());
+        if (!isIntact(rows)) {
+            boolean emptied = rows.storeId() == 0;
+            rows = table.readCurrent(
+                            state.directoryId(), state.storeId() == 0 ? state.directoryId() | 1 : state.storeId())
+                    .orElse(null);
+            if (rows == null) {
+                return false;
+            } else if (!isIntact(rows)) {
+                recover(table, rows, emptied);
+            }
+        }
+        if (changed || state.counter() == 0) {
+            advance(table, rows);
+        }
+        return true;
+    }
+
+    private boolean isIntact(StoreIdentity rows) {
+        return rows.storeId() != 0
+                && rows.storeId() == state.storeId()
+                && rows.counter(Kind.DIRECTORY, state.directoryId()) >= state.counter();
+    }
+
+    private void recover(IdentityTable table, StoreIdentity rows, boolean emptied) {
+        OptionalLong since = rows.lostSince(state.directoryId(), state.counter());
+        if (state.storeId() != 0 && (emptied || rows.storeId() != state.storeId())) {
+            table.write(Kind.IMPORTED.row(state.storeId(), table.now(), 0));
+            report("The tables were emptied, restored from an old backup, or replaced by those of another database.");
+        } else if (since.isPresent()) {
+            table.recordLoss(OnConflict.MERGE, since.getAsLong(), state.counter());
+            report(IdentityTable.describeLoss(since.getAsLong(), state.counter()));
+        }
+        state = state.with(rows.storeId(), 0);
+        config.view().setStoreId(state.storeId());
+        save();
+    }
+
+    private void report(String cause) {
+        IncidentFile.in(directory)
+                .add(
+                        cause
+                                + " The running nodes write their maps, reminders and jobs again, which may then be ahead of the application's own tables.");
+        onLoss.run();
+    }
+
+    private void advance(IdentityTable table, StoreIdentity rows) {
+        long now = table.now();
+        long next = Math.max(now, Math.max(state.counter(), rows.counter(Kind.LATEST, 0)) + 1);
+        if (firstCounter == 0) {
+            table.store()
+                    .delete(
+                            StoreIdentity.STATE,
+                            table.readAll(state.directoryId()).expired(now));
+            firstCounter = next;
+        }
+        table.write(Kind.DIRECTORY.row(state.directoryId(), next, firstCounter), Kind.LATEST.row(0, next, 0));
+        state = state.with(state.storeId(), next);
+        if (config.policy().get().durableCommits()) {
+            save();
+        }
+    }
+
+    /** An outdated file is safe: it can only hide a loss. So a failing disk does not keep changes from the database. */
+    void save() {
+        try {
+            state.write(directory);
+            diskFailing = false;
+        } catch (NodeStartException e) {
+            log.atLevel(diskFailing ? Level.DEBUG : Level.WARN)
+                    .log("The next start may not notice a restore of the database. {}", e.getMessage());
+            diskFailing = true;
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package io.barrel.p2p.internal.runtime.storage;
+
+import io.barrel.p2p.error.NodeStartException;
+import io.barrel.p2p.internal.io.disk.DatabaseStateFile;
+import io.barrel.p2p.internal.io.disk.IncidentFile;
+import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.protocol.replica.OnConflict;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SharedRow;
+import io.barrel.p2p.internal.protocol.replica.SharedStore;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.internal.protocol.replica.StoreCheckpoint;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
+import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.store.StoreException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a data directory may be merged with the {@link SharedStore}, before its entries reach a replica or a peer.
+ * Blocks the thread that starts the node. If the process dies at any step, the next start comes to the same result.
+ */
+public final class StartupCheck {
+
+    /** A running member notices lost commits within this time. */
+    private static final long WAIT_SECONDS = LostCommitDetector.PERIOD_MILLIS / 1_000 + 5;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
+
+    private final SharedStoreConfig config;
+    private final IdentityTable table;
+    private final OpenedStore disk;
+    private final Path directory;
+    private final RandomGenerator random;
+    private final Consumer<Duration> sleep;
+    private final DatabaseStateFile state;
+
+    /** Reads the state of the directory; {@code random} makes ids. */
+    public StartupCheck(
+            SharedStoreConfig config,
+            OpenedStore disk,
+            Path directory,
+            RandomGenerator random,
+            Consumer<Duration> sleep) {
+        this.config = config;
+        this.table = new IdentityTable(config.stores().get());
+        this.disk = disk;
+        this.directory = directory;
+        this.random = random;
+        this.sleep = sleep;
+        this.state = DatabaseStateFile.read(directory)
+                .map(last -> disk.isEmpty() ? last.with(0, 0) : last)
+                .orElseGet(() -> new DatabaseStateFile(0, random.nextLong(), 0));
+    }
+
+    /** A node starts without the store. No later restore of the database reverts what it writes now. */
+    public static void skip(Path directory) {
+        DatabaseStateFile.read(directory)
+                .filter(last -> last.counter() != 0)
+                .ifPresent(last -> last.with(last.storeId(), 0).write(directory));
+    }
+
+    /**
+     * Runs the check, and empties the directory if the table holds.
+     *
+     * @throws NodeStartException if an operator must decide, or the database is needed and not available
+     */
+    public void run() {
+        DatabaseStateFile checked = state;
+        try {
+            checked = check();
+        } catch (NodeStartException | StoreException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // After a restart within its process, a node goes on as one that kept running.
+            if (state.storeId() != 0 && config.view().storeId() == 0) {
+                throw new NodeStartException(
+                        NodeStartException.Kind.DATABASE_UNAVAILABLE,
+                        "The data directory " + directory + " cannot be compared with the database: "
+                                + SharedStoreCalls.rootMessage(e) + ".",
+                        "Start the node again when the database is available and writable.",
+                        e);
+            }
+            log.atDebug().setCause(e).log("The store id is read when the database is available");
+        } finally {
+            table.store().close();
+        }
+        checked.write(directory);
+        config.view().setStoreId(checked.storeId());
+    }
+
+    private DatabaseStateFile check() {
+        OnConflict chosen = config.policy().get().onConflict();
+        StoreIdentity rows = table.read(state.directoryId());
+        if (rows.counter(Kind.STORE, 0) > StoreIdentity.FORMAT) {
+            throw new NodeStartException(
+                    NodeStartException.Kind.DATABASE_MISMATCH,
+                    "The tables have format " + rows.counter(Kind.STORE, 0) + ", which a later version wrote.",
+                    "Start that version, or a later one.",
+                    null);
+        }
+        if (state.storeId() != 0 && rows.storeId() != state.storeId()) {
+            onOtherStore(chosen);
+        } else if (rows.counter(Kind.DIRECTORY, state.directoryId()) < state.counter()) {
+            onCounterMissing(readCurrent(), chosen);
+        } else if (rows.storeId() != 0) {
+            return state.with(rows.storeId(), state.counter());
+        }
+        return state.with(readCurrent().storeId(), 0);
+    }
+
+    private StoreIdentity readCurrent() {
+        for (int second = 0; second < WAIT_SECONDS; second++) {
+            Optional<StoreIdentity> rows = table.readCurrent(state.directoryId(), random.nextLong() | 1);
+            if (rows.isPresent()) {
+                return rows.get();
+            }
+            sleep.accept(Duration.ofSeconds(1));
+        }
+        throw new IllegalStateException("reads go to a replica that lags");
+    }
+
+    private void onOtherStore(@Nullable OnConflict chosen) {
+        // In this order, because a node that starts at the same time records the id before it writes anything else.
+        boolean unused = table.read(state.directoryId()).counter(Kind.LATEST, 0) == 0
+                && DurableStates.NAMES.stream()
+                        .allMatch(name -> table.store().digests(name).isEmpty());
+        StoreIdentity rows = table.readAll(state.directoryId());
+        boolean moved = unused
+                || rows.counter(Kind.IMPORTED, state.storeId()) != 0
+                || (rows.storeId() != 0 && isUsedByOwnLineage());
+        OnConflict verdict = moved ? OnConflict.MERGE : chosen;
+        String cause = "The data directory %s last ran with another database or cluster-name (store id %x)."
+                .formatted(directory, state.storeId());
+        if (verdict == null) {
+            throw new NodeStartException(
+                    NodeStartException.Kind.DATABASE_MISMATCH,
+                    cause + " Its maps, reminders and jobs may be those of another environment.",
+                    "Check the URL of the database. If it is right, start once with barrel.p2p.jdbc.store.on-conflict=table to set"
+                            + " the directory's entries aside, or with barrel.p2p.jdbc.store.on-conflict=merge to add them to this database.",
+                    null);
+        } else if (verdict == OnConflict.MERGE) {
+            table.write(Kind.IMPORTED.row(state.storeId(), table.now(), 0));
+            log.atInfo().log("{} This is a move: its entries are merged into the table", cause);
+        } else {
+            takeTable(cause, surplus());
+        }
+    }
+
+    /** Whether nodes with the directory's lineage have lately reconciled the table. */
+    private boolean isUsedByOwnLineage() {
+        return DurableStates.NAMES.stream().anyMatch(name -> {
+            SharedStore.Head head = table.store().head(name);
+            StoreCheckpoint last = StoreCheckpoint.of(head.entry());
+            return last != null
+                    && head.millis() - last.at() < 3 * config.reconcilePeriod().toMillis()
+                    && last.hasLineageOf(disk.entries(name));
+        });
+    }
+
+    private void onCounterMissing(StoreIdentity rows, @Nullable OnConflict chosen) {
+        long lost = state.counter();
+        OptionalLong since = rows.lostSince(state.directoryId(), lost);
+        if (since.isEmpty()) {
+            if (rows.counter(Kind.DIRECTORY, state.directoryId()) == 0) {
+                log.atWarn()
+                        .log(
+                                "The database has no record of the data directory {}, which is merged into it. Either the directory was long"
+                                        + " out of use, or the database was restored from a backup that is older than the directory",
+                                directory);
+            }
+            return;
+        }
+        Map<String, List<ReplicaEntry>> surplus = surplus();
+        if (surplus.isEmpty()) {
+            return;
+        }
+        String cause = IdentityTable.describeLoss(since.getAsLong(), lost);
+        OnConflict verdict =
+                Optional.ofNullable(chosen).or(() -> rows.verdict(lost)).orElseGet(this::awaitVerdict);
+        if (rows.verdict(lost).isEmpty()) {
+            table.recordLoss(verdict, since.getAsLong(), lost);
+        }
+        if (verdict == OnConflict.TABLE) {
+            takeTable(cause, surplus);
+        } else {
+            log.atWarn().log("{} The data directory {} is merged into it", cause, directory);
+        }
+    }
+
+    /** The table cannot show who runs: its rows are those of the backup. */
+    private OnConflict awaitVerdict() {
+        log.atInfo().log(
+                "The data directory is ahead of the database. Waiting {} s for a sign of running members",
+                WAIT_SECONDS);
+        Optional<OnConflict> verdict = Optional.empty();
+        for (int second = 0; second < WAIT_SECONDS && verdict.isEmpty(); second++) {
+            sleep.accept(Duration.ofSeconds(1));
+            verdict = table.readAll(state.directoryId()).verdict(state.counter());
+        }
+        return verdict.orElse(OnConflict.TABLE);
+    }
+
+    /** The entries that the table lacks or has in an older version, by the name of their state. */
+    private Map<String, List<ReplicaEntry>> surplus() {
+        Map<String, List<ReplicaEntry>> surplus = new LinkedHashMap<>();
+        for (String name : DurableStates.NAMES) {
+            Map<ByteString, ReplicaEntry> ahead = new LinkedHashMap<>();
+            disk.entries(name).forEach(entry -> ahead.put(entry.key(), entry));
+            ahead.remove(ByteString.EMPTY);
+            for (List<Integer> page : SharedStore.Digest.pages(table.store().digests(name))) {
+                for (SharedRow row : table.store().read(name, page)) {
+                    ahead.computeIfPresent(row.entry().key(), (key, entry) -> row.isOlderThan(entry) ? entry : null);
+                }
+            }
+            if (!ahead.isEmpty()) {
+                surplus.put(name, List.copyOf(ahead.values()));
+            }
+        }
+        return surplus;
+    }
+
+    private void takeTable(String cause, Map<String, List<ReplicaEntry>> surplus) {
+        List<String> files = new ArrayList<>();
+        surplus.forEach((name, entries) -> {
+            files.add(entries.size() + " of " + DurableStates.noun(name) + " in "
+                    + disk.store().setAside(name, entries));
+            config.view().onSetAside(entries.size());
+        });
+        if (!files.isEmpty()) {
+            IncidentFile.in(directory)
+                    .add(cause
+                            + " This node has taken the table, and set aside the changes that only its directory had: "
+                            + String.join(", and ", files) + ". Import a file to bring them back.");
+        }
+        disk.clear();
+    }
+}
