@@ -15,6 +15,7 @@ const TITLES = {
     member_suspected: "Member suspected",
     store_failing: "Store fails",
     database_failing: "Database fails",
+    database_diverged: "Database was restored or replaced",
     not_synchronized: "Not synchronized",
     evictions_local: "Evictions stay local",
     name_conflict: "Name conflict",
