@@ -41,7 +41,11 @@ public enum AuthFailure {
     /** The peer is this node itself; not counted as a failure. */
     SELF,
     /** This node could not finish the exchange; its log says why. */
-    INTERNAL_ERROR;
+    INTERNAL_ERROR,
+    /** The database of one node is a copy of the other's. */
+    DATABASE_MISMATCH,
+    /** A node cannot use its database, so it is unknown whether the other has the same one or a copy. */
+    DATABASE_UNAVAILABLE;
 
     private final String word = name().toLowerCase(Locale.ROOT);
 

@@ -29,7 +29,9 @@ class AuthFailureTests {
                         "revoked",
                         "stale_incarnation",
                         "self",
-                        "internal_error");
+                        "internal_error",
+                        "database_mismatch",
+                        "database_unavailable");
     }
 
     @Test

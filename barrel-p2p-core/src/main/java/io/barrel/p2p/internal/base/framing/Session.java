@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param metadata free pairs, at most {@link Limits#MAX_METADATA} bytes in all
  * @param seen the observed address of its peer; null if it cannot know, or does not send it, as earlier versions
  * @param dialBack whether it asks the peer that it dialled to dial it at {@code address}
+ * @param registration its row in a database; null without discovery through one, and up to 1538250
  */
 public record Session(
         int protocolMin,
@@ -31,7 +32,8 @@ public record Session(
         String clusterName,
         Map<String, String> metadata,
         @Nullable PeerAddress seen,
-        boolean dialBack) {
+        boolean dialBack,
+        @Nullable NodeRegistration registration) {
 
     /** The protocol version of this implementation. */
     public static final int PROTOCOL_VERSION = 1;
@@ -64,7 +66,8 @@ public record Session(
                 clusterName,
                 metadata,
                 null,
-                false);
+                false,
+                null);
     }
 
     /**
@@ -72,8 +75,9 @@ public record Session(
      *
      * @param link the id of the link that is replaced, 0 for none
      * @param peer where the peer is seen, if that means anything
+     * @param registration what that peer is told of the database
      */
-    public Session over(long link, @Nullable PeerAddress peer) {
+    public Session over(long link, @Nullable PeerAddress peer, @Nullable NodeRegistration registration) {
         return new Session(
                 protocolMin,
                 protocolMax,
@@ -85,6 +89,7 @@ public record Session(
                 clusterName,
                 metadata,
                 peer,
-                dialBack);
+                dialBack,
+                registration);
     }
 }

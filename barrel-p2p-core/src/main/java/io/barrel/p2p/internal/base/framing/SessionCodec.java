@@ -43,6 +43,15 @@ public final class SessionCodec {
         if (session.seen() != null) {
             message.setSeen(address(session.seen()));
         }
+        NodeRegistration row = session.registration();
+        if (row != null) {
+            message.setRegistration(SessionProto.NodeRegistration.newBuilder()
+                    .setStoreId(row.storeId())
+                    .setStartedAt(row.startedAt())
+                    .setWritten(row.written())
+                    .setMoved(row.moved())
+                    .setPeerStartedAt(row.peerStartedAt()));
+        }
         byte[] encoded = message.build().toByteArray();
         checkSize(encoded.length);
         return encoded;
@@ -73,9 +82,15 @@ public final class SessionCodec {
                 message.getClusterName(),
                 message.getMetadataMap(),
                 message.hasSeen() ? address(message.getSeen()) : null,
-                message.getDialBack());
+                message.getDialBack(),
+                message.hasRegistration() ? registration(message.getRegistration()) : null);
         check(session);
         return session;
+    }
+
+    private static NodeRegistration registration(SessionProto.NodeRegistration row) {
+        return new NodeRegistration(
+                row.getStoreId(), row.getStartedAt(), row.getWritten(), row.getMoved(), row.getPeerStartedAt());
     }
 
     private static SessionProto.Address address(PeerAddress address) {

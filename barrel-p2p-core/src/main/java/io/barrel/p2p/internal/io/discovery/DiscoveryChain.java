@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -115,13 +116,15 @@ public final class DiscoveryChain {
      */
     public boolean listsAllNodes(Path dataDir) {
         return hasDirectoryOutside(dataDir)
-                || (hasRegistry()
+                || (!registries.isEmpty()
                         && backends.stream().noneMatch(backend -> backend.backend() instanceof StaticDiscovery));
     }
 
-    /** Whether a backend is a {@link NodeRegistry}. */
-    public boolean hasRegistry() {
-        return !registries.isEmpty();
+    /** The backend that is a registry; a node has one at most. */
+    public Optional<NodeRegistry> registry() {
+        return registries.stream()
+                .map(backend -> (NodeRegistry) backend.backend())
+                .findFirst();
     }
 
     private boolean hasDirectoryOutside(Path dataDir) {
@@ -182,19 +185,6 @@ public final class DiscoveryChain {
         for (SerializedBackend backend : backends) {
             if (backend.backend() instanceof FileDiscovery || unannounced.contains(backend)) {
                 announce(backend, self);
-            }
-        }
-    }
-
-    /**
-     * Announces this node again in registries.
-     *
-     * @param due whether {@link NodeRegistry#RENEWAL} has passed; if not, only announcements that failed are repeated
-     */
-    public void renewInRegistries(Peer self, boolean due) {
-        for (SerializedBackend registry : registries) {
-            if (due || unannounced.contains(registry)) {
-                announce(registry, self);
             }
         }
     }

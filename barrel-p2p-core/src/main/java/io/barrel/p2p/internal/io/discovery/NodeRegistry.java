@@ -1,20 +1,101 @@
 package io.barrel.p2p.internal.io.discovery;
 
 import io.barrel.p2p.discovery.DiscoveryBackend;
+import io.barrel.p2p.internal.base.framing.NodeRegistration;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /**
  * A backend that lists all running nodes, such as a table. Each node announces itself there before it reads, so a
  * look-up that finds no other node proves that there is none. Announcements expire unless they are renewed.
+ *
+ * <p>Any thread may call the methods that are declared here. Only {@link #refresh} and {@link #claim} block.
  */
 public interface NodeRegistry extends DiscoveryBackend {
 
     /** How often a node announces itself. */
     Duration RENEWAL = Duration.ofMinutes(2);
 
-    /** How soon an announcement that has failed is repeated. */
-    Duration RETRY = Duration.ofSeconds(5);
+    /** The row of a running node is younger than this. */
+    Duration FRESH = RENEWAL.plusSeconds(15);
+
+    /** After this time without a renewal, a row is that of a dead node. */
+    Duration EXPIRY = RENEWAL.multipliedBy(5);
+
+    /** Why a write fails on a node that is refused. */
+    String REFUSED = "The cluster refuses this node, so it writes nothing to the tables. Its log says why; another"
+            + " application needs its own barrel.p2p.cluster-name.";
+
+    /**
+     * The registration of a node. Renewals are timed by the clock of the registry.
+     *
+     * @param startedAt as {@link NodeRegistration#startedAt}
+     */
+    record Row(NodeId node, PeerAddress address, long startedAt, long renewedAt, long ageMillis) {
+
+        /** Whether its node renews it within seconds when there is doubt. 1538250, which counts milliseconds, does not. */
+        public boolean isPrompt() {
+            return startedAt > 100_000_000_000_000L;
+        }
+
+        public boolean isExpired() {
+            return ageMillis >= EXPIRY.toMillis();
+        }
+    }
+
+    /** What is done before the rows are read. */
+    enum Update {
+        /** The row of this node is written if it is missing. */
+        NONE,
+        RENEW,
+        /** Also deletes the expired rows. */
+        RENEW_AND_PRUNE,
+        /** The row of this node is deleted, and stays so until another update. */
+        SUSPEND
+    }
+
+    /** Whose cookie the registry had on record when this node started. */
+    enum Owner {
+        UNKNOWN,
+        THIS_CLUSTER,
+        ANOTHER_CLUSTER
+    }
+
+    /** Why a node that runs is no member. */
+    enum Cause {
+        UNREACHABLE,
+        COPIED_DATABASE,
+        OTHER_COOKIE
+    }
+
+    /** A node that runs and is no member. */
+    record Finding(Peer peer, Cause cause) {}
 
     /** Where the nodes are listed, for the log, such as {@code the table p2p_node}. */
     String location();
+
+    /** The rows of the other nodes as they were last read, also expired ones. */
+    Map<NodeId, Row> rows();
+
+    /** What this node tells a peer in a handshake. */
+    NodeRegistration registration(NodeId peer);
+
+    /** Reads the rows again. Writes nothing while the node is withdrawn. */
+    void refresh(Update update) throws IOException;
+
+    Owner owner();
+
+    /** Records that the registry is used with the cookie of this node. */
+    void claim() throws IOException;
+
+    /** Shows these findings to the operator, in place of the former ones. */
+    void report(List<Finding> findings);
+
+    /** It is known whether the cluster refuses this node, or that has changed. */
+    void setRefused(boolean refused);
 }

@@ -227,7 +227,7 @@ public abstract class HandshakeDriver {
             reports.onCompleted(report);
         }
         if (dial != null) {
-            dial.failed(new DialFailure(DialFailure.Kind.AUTHENTICATION, reason, detail));
+            dial.failed(new DialFailure(DialFailure.Kind.AUTHENTICATION, reason, detail, node));
         }
         if (byPeer) {
             close(CloseReason.AUTHENTICATION, detail);

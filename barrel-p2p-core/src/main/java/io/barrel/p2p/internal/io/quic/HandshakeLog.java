@@ -35,9 +35,9 @@ final class HandshakeLog {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.HandshakeLog");
 
-    /** Failures that are expected in a healthy cluster. */
-    private static final Set<AuthFailure> EXPECTED =
-            EnumSet.of(AuthFailure.SELF, AuthFailure.NAME_MISMATCH, AuthFailure.STALE_INCARNATION);
+    /** Failures that are expected in a healthy cluster, or reported elsewhere. */
+    private static final Set<AuthFailure> EXPECTED = EnumSet.of(
+            AuthFailure.SELF, AuthFailure.NAME_MISMATCH, AuthFailure.STALE_INCARNATION, AuthFailure.DATABASE_MISMATCH);
 
     private final Loop loop;
     private final Map<AuthFailure, Window> windows = new EnumMap<>(AuthFailure.class);
@@ -77,7 +77,10 @@ final class HandshakeLog {
         // A node that refuses a peer by its own policies has nothing to fix; a node that is refused may have. Differing
         // clocks are reported elsewhere for all peers together, unless the peer refused this node for that reason.
         boolean expected = EXPECTED.contains(failure)
-                || ((failure == AuthFailure.REJECTED || failure == AuthFailure.TIMESTAMP_SKEW) && !report.byPeer());
+                || ((failure == AuthFailure.REJECTED
+                                || failure == AuthFailure.DATABASE_UNAVAILABLE
+                                || failure == AuthFailure.TIMESTAMP_SKEW)
+                        && !report.byPeer());
         return !expected && isDue(report, failure) && isWithinWindow(failure);
     }
 

@@ -52,7 +52,7 @@ final class HandshakeMachine implements Handshake {
     private final Consumer<HandshakeOutput> outputs;
     private final AuthDecoder decoder = new AuthDecoder();
     private final CookieProof cookie;
-    private final Session ourSession;
+    private Session ourSession;
 
     private HandshakeState state = HandshakeState.NEW;
     private boolean waived;
@@ -71,7 +71,7 @@ final class HandshakeMachine implements Handshake {
         this.client = connection.role() == Role.CLIENT;
         this.outputs = outputs;
         this.cookie = new CookieProof(local, connection);
-        this.ourSession = local.session().over(connection.replaces(), connection.peerAddress());
+        this.ourSession = local.session();
     }
 
     @Override
@@ -176,6 +176,10 @@ final class HandshakeMachine implements Handshake {
     }
 
     private void onFail(String reason) {
+        if (state.compareTo(HandshakeState.SESSION) < 0 && reason.equals(AuthFailure.DATABASE_MISMATCH.word())) {
+            // It makes this node start without the peer, so only one that has proved the cookie may say it.
+            throw outOfOrder(reason);
+        }
         if (client && state == HandshakeState.PROOF && reason.equals(AuthFailure.COOKIE_MISMATCH.word())) {
             List<Cookie> refused = cookie.onRefused(peer().node());
             if (!refused.isEmpty()) {
@@ -274,6 +278,10 @@ final class HandshakeMachine implements Handshake {
     private void onProof(byte[] mac) {
         expect(HandshakeState.PROOF, "PROOF");
         cookie.check(peer().node(), mac);
+        ourSession = ourSession.over(
+                connection.replaces(),
+                connection.peerAddress(),
+                local.registration().apply(peer().node()));
         state = HandshakeState.SESSION;
         if (client) {
             sendSession();

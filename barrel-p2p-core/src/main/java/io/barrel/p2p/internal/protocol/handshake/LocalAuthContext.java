@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.handshake;
 
+import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.PublicKey;
@@ -8,6 +9,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The local side of a handshake: configuration, trust store, and the node's current identity and session. */
@@ -18,6 +20,7 @@ record LocalAuthContext(
         NodeId self,
         NodeIdentity identity,
         Session session,
+        Function<NodeId, @Nullable NodeRegistration> registration,
         TrustStore trust,
         RevocationCheck revoked,
         SecureRandom random) {

@@ -51,6 +51,8 @@ final class RefusalAdvice {
             case STALE_INCARNATION ->
                 "because it is linked to a later start of this node: two processes may have the same"
                         + " barrel.p2p.node-name";
+            case DATABASE_MISMATCH -> "because the database of one is a copy of the other's";
+            case DATABASE_UNAVAILABLE -> "until both can use their database, and find each other in it";
             case SELF -> "which is itself";
             case INTERNAL_ERROR -> "because it could not finish the handshake: see its log";
         };

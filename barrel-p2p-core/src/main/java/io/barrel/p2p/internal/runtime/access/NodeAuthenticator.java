@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.handshake.HandshakeOutput;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeParameters;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.protocol.handshake.PinChange;
+import io.barrel.p2p.internal.protocol.handshake.RegistryCheck;
 import io.barrel.p2p.security.Candidate;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
@@ -42,6 +43,7 @@ public final class NodeAuthenticator implements Authenticator {
     private final AuthStatistics statistics;
     private final BiPredicate<NodeId, Session> stale;
     private final AdmissionController admissions;
+    private final @Nullable RegistryCheck registry;
     private final Executor loop;
     private final Executor disk;
     private final Consumer<NodeEvent> events;
@@ -55,6 +57,7 @@ public final class NodeAuthenticator implements Authenticator {
      *
      * @param stale whether a later start of that node is linked already
      * @param admissions asked about peers that are not stale
+     * @param registry asked about those that the policies admit; null if the node has no registry
      */
     public NodeAuthenticator(
             Handshake.Factory handshakes,
@@ -62,6 +65,7 @@ public final class NodeAuthenticator implements Authenticator {
             AuthStatistics statistics,
             BiPredicate<NodeId, Session> stale,
             AdmissionController admissions,
+            @Nullable RegistryCheck registry,
             Executor loop,
             Executor disk,
             Consumer<NodeEvent> events,
@@ -71,6 +75,7 @@ public final class NodeAuthenticator implements Authenticator {
         this.statistics = statistics;
         this.stale = stale;
         this.admissions = admissions;
+        this.registry = registry;
         this.loop = loop;
         this.disk = disk;
         this.events = events;
@@ -97,7 +102,13 @@ public final class NodeAuthenticator implements Authenticator {
                         peer.session().metadata(),
                         peer.assurance(),
                         incoming),
-                callback);
+                refusal -> {
+                    if (refusal == null && registry != null) {
+                        registry.admit(peer, callback);
+                    } else {
+                        callback.accept(refusal);
+                    }
+                });
     }
 
     @Override
@@ -182,6 +193,9 @@ public final class NodeAuthenticator implements Authenticator {
     @Override
     public void onHandshakeCompleted(HandshakeReport report) {
         statistics.record(report);
+        if (registry != null) {
+            registry.onHandshakeCompleted(report);
+        }
         AuthFailure failure = report.failure();
         NodeId node = report.node();
         Long clockAhead = report.clockAheadMillis();

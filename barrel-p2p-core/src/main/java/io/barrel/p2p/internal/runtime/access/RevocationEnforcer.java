@@ -62,6 +62,6 @@ public final class RevocationEnforcer {
 
     private static DialFailure failure(NodeId node) {
         return new DialFailure(
-                DialFailure.Kind.AUTHENTICATION, AuthFailure.REVOKED, node + " is revoked on this node", false);
+                DialFailure.Kind.AUTHENTICATION, AuthFailure.REVOKED, node + " is revoked on this node", false, null);
     }
 }

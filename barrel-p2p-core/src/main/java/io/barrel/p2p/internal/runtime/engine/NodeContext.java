@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.client.Capability;
 import io.barrel.p2p.internal.io.address.LocalAddresses;
@@ -121,7 +122,7 @@ public final class NodeContext {
             this.revocationFile = new RevocationFile(new SecureFiles(), keyDir());
             revocationFile.load(revocations);
             this.handshakes = new HandshakeFactory(
-                    config.auth(), node, keys::identity, this::session, trust, revocations, random);
+                    config.auth(), node, keys::identity, this::session, this::registration, trust, revocations, random);
 
             this.settings = settings();
             this.threads = new NodeExecutors(runtime, config.threads(), settings, loop, failed);
@@ -209,7 +210,12 @@ public final class NodeContext {
                 config.clusterName(),
                 config.metadata(),
                 null,
-                address.wantsDialBack());
+                address.wantsDialBack(),
+                null);
+    }
+
+    private @Nullable NodeRegistration registration(NodeId peer) {
+        return discovery.registry().map(registry -> registry.registration(peer)).orElse(null);
     }
 
     private NodeSettings settings() {

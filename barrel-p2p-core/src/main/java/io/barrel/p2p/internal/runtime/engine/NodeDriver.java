@@ -45,6 +45,7 @@ import io.barrel.p2p.internal.runtime.delivery.CommandQueue;
 import io.barrel.p2p.internal.runtime.delivery.MessagingDependencies;
 import io.barrel.p2p.internal.runtime.join.ContactFinder;
 import io.barrel.p2p.internal.runtime.join.JoinCoordinator;
+import io.barrel.p2p.internal.runtime.join.RegistryMonitor;
 import io.barrel.p2p.internal.runtime.link.ChannelGc;
 import io.barrel.p2p.internal.runtime.link.DialProber;
 import io.barrel.p2p.internal.runtime.link.LinkRenewal;
@@ -54,8 +55,10 @@ import io.barrel.p2p.internal.runtime.link.WatchedLinks;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.NodeTimers;
+import io.barrel.p2p.internal.runtime.storage.SharedStoreDriver;
 import io.barrel.p2p.membership.Views;
 import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.Optional;
@@ -82,6 +85,8 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
     private final LinkView view;
     private final NodeMachine machine;
     private final JoinCoordinator contacts;
+    private final @Nullable RegistryMonitor registry;
+    private final RefusalGate gate;
     private final PendingLeaves pendingLeaves;
     private final NodeTimers timers;
     private final DialProber probes;
@@ -111,6 +116,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
      */
     NodeDriver(
             NodeContext context,
+            @Nullable SharedStoreDriver sharedStore,
             SyncDriver sync,
             RevocationManager revoking,
             LocalIncarnation localIncarnation,
@@ -161,6 +167,16 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
                 machine.roster().view(),
                 this::feed,
                 this::onContactsExhausted);
+        this.registry = context.discovery
+                .registry()
+                .map(table -> new RegistryMonitor(
+                        table,
+                        loop,
+                        threads.announcement,
+                        roster(),
+                        contact -> contacts.probe(contact, responded -> {})))
+                .orElse(null);
+        this.gate = new RefusalGate(sharedStore, registry, loop);
         this.timers = new NodeTimers(loop, this::onTimer);
         this.probes = new DialProber(
                 links,
@@ -232,6 +248,12 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         return contacts;
     }
 
+    /** Null if the node has no registry. */
+    @Nullable
+    RegistryMonitor registry() {
+        return registry;
+    }
+
     /** The links of this node. Confined to the loop. */
     LinkTable links() {
         return links;
@@ -268,6 +290,9 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
 
     void start() {
         gc.start();
+        if (registry != null) {
+            registry.start();
+        }
         feed(new NodeInput.OfMembership(new MembershipInput.Start()));
     }
 
@@ -304,7 +329,10 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
 
     void dialFailed(DialRequest dial, DialFailure failure) {
         links.dialFailed(dial, failure);
-        contacts.dialFailed(dial, failure);
+        boolean foreign = registry != null && registry.onDialFailed(failure);
+        contacts.dialFailed(
+                dial,
+                foreign ? new DialFailure(failure.kind(), AuthFailure.DATABASE_MISMATCH, failure.detail()) : failure);
         clocks.dialFailed(dial, failure);
         renewal.onDialEnded(dial);
         publish();
@@ -463,6 +491,9 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             sync.apply(of);
         } else if (output instanceof NodeOutput.SyncEvent || output instanceof NodeOutput.HandedOver) {
             contacts.onSyncChanged();
+            if (sync.isSynchronized()) {
+                gate.onSynchronized();
+            }
             sync.apply((NodeOutput) output);
         } else if (output instanceof NodeOutput.FindContact find) {
             contacts.reach(find.except(), contact -> feed(new NodeInput.ContactFound(contact)));
@@ -519,7 +550,9 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
 
     private void onContactsExhausted(boolean none, boolean refused, boolean outnumbered) {
         ContactSearchResult refusal = outnumbered ? ContactSearchResult.OUTNUMBERED : ContactSearchResult.REFUSED;
-        feed(new NodeInput.ContactsTried(refused ? refusal : resultWithoutResponse(none)));
+        ContactSearchResult result = refused ? refusal : resultWithoutResponse(none);
+        feed(new NodeInput.ContactsTried(
+                gate.onContactsTried(result, machine.membership().activeCount() > 0)));
     }
 
     /** What follows if no contact has answered; {@code none} if there was none to try. */

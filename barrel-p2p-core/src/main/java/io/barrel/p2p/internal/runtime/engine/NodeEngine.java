@@ -143,7 +143,8 @@ public final class NodeEngine
                 requests,
                 this::feed);
         this.incarnations = new LocalIncarnation(context, () -> requests.post(() -> feed(new NodeInput.SeekContact())));
-        this.driver = new NodeDriver(context, sync, revocationManager, incarnations, this::clockSet);
+        this.driver = new NodeDriver(
+                context, sharedStore.orElse(null), sync, revocationManager, incarnations, this::clockSet);
         this.messaging = Optional.of(driver.messages());
         this.maintenance = new NodeMaintenance(context, driver);
         this.joinLeave = new JoinLeaveRequests(self, driver, maintenance.announcement(), requests);
@@ -161,6 +162,7 @@ public final class NodeEngine
                         context.config.auth().handshakeTimeout().toMillis() / 2,
                         loop,
                         threads.admission),
+                driver.registry(),
                 loop,
                 threads.disk,
                 context.events::publish,

@@ -86,7 +86,7 @@ final class SyncDriver {
                 : submit(limit, request -> await(request, timeoutMillis));
     }
 
-    private boolean isSynchronized() {
+    boolean isSynchronized() {
         return durableStates.get().phase() == SyncView.Phase.SYNCHRONIZED;
     }
 

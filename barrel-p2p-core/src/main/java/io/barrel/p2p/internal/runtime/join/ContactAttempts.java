@@ -51,7 +51,7 @@ final class ContactAttempts {
     }
 
     void failed(Contact contact, DialFailure failure) {
-        if (failure.authentication() == AuthFailure.SELF) {
+        if (failure.authentication() == AuthFailure.SELF || failure.authentication() == AuthFailure.DATABASE_MISMATCH) {
             // It turned out not to be a contact to try.
             known--;
             return;

@@ -58,7 +58,8 @@ public final class ContactFinder {
     private static final int MAX_IN_FLIGHT = (int) (BURST * DIAL_TIMEOUT / BURST_STAGGER);
 
     private static final long SKIP_SELF_MILLIS = 300_000;
-    private static final int MAX_SELF_ADDRESSES = 64;
+    private static final long SKIP_FOREIGN_MILLIS = 30_000;
+    private static final int MAX_SKIPPED_ADDRESSES = 64;
     private static final int MAX_REACHED_ADDRESSES = 1_024;
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.ContactFinder");
@@ -69,7 +70,7 @@ public final class ContactFinder {
     private final Consumer<DialRequest> dialler;
     private final Function<NodeId, Optional<Peer>> linked;
     private final Map<DialRequest, Search> searches = new HashMap<>();
-    private final Map<PeerAddress, Long> selfAddresses = new LinkedHashMap<>();
+    private final Map<PeerAddress, Long> skippedAddresses = new LinkedHashMap<>();
     private final Set<PeerAddress> reachedAddresses = new LinkedHashSet<>();
 
     /** Where contacts come from; may block. */
@@ -182,7 +183,9 @@ public final class ContactFinder {
             return;
         }
         if (failure.authentication() == AuthFailure.SELF) {
-            rememberSelf(dial.address());
+            skip(dial.address(), SKIP_SELF_MILLIS);
+        } else if (failure.authentication() == AuthFailure.DATABASE_MISMATCH) {
+            skip(dial.address(), SKIP_FOREIGN_MILLIS);
         }
         search.failed(dial, failure);
     }
@@ -194,19 +197,19 @@ public final class ContactFinder {
         }
     }
 
-    private void rememberSelf(PeerAddress address) {
-        if (selfAddresses.size() >= MAX_SELF_ADDRESSES) {
-            selfAddresses.remove(selfAddresses.keySet().iterator().next());
+    private void skip(PeerAddress address, long millis) {
+        if (skippedAddresses.size() >= MAX_SKIPPED_ADDRESSES) {
+            skippedAddresses.remove(skippedAddresses.keySet().iterator().next());
         }
-        selfAddresses.put(address, loop.now() + SKIP_SELF_MILLIS);
+        skippedAddresses.put(address, loop.now() + millis);
     }
 
-    private boolean isSelf(Contact contact) {
+    private boolean isSelfOrForeign(Contact contact) {
         Peer local = self.get();
         if (local.node().equals(contact.node()) || local.address().equals(contact.address())) {
             return true;
         }
-        Long until = selfAddresses.get(contact.address());
+        Long until = skippedAddresses.get(contact.address());
         return until != null && until - loop.now() > 0;
     }
 
@@ -230,7 +233,7 @@ public final class ContactFinder {
         }
 
         void add(Contact contact) {
-            if (done || lookupDone || isSelf(contact) || skip.test(contact)) {
+            if (done || lookupDone || isSelfOrForeign(contact) || skip.test(contact)) {
                 return;
             }
             attempts.found();

@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.runtime.join;
 
 import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
-import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.discovery.StaleEndpoint;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.wire.Peer;
@@ -67,9 +66,6 @@ public final class DiscoveryAnnouncer {
             loop.execute(begin);
         });
         renewLater();
-        if (discovery.hasRegistry()) {
-            checkRegistriesLater(loop.now());
-        }
     }
 
     /** Announces the node again after {@link #withdraw}. */
@@ -114,22 +110,6 @@ public final class DiscoveryAnnouncer {
             List<StaleEndpoint> outdated = discovery.outdated();
             loop.execute(() -> staleEndpoints.accept(outdated));
         }
-    }
-
-    /** The next check is scheduled when this one has ended, so that none queue up behind a database that hangs. */
-    private void checkRegistriesLater(long renewedAt) {
-        loop.schedule(
-                () -> {
-                    long now = loop.now();
-                    boolean due = now - renewedAt >= NodeRegistry.RENEWAL.toMillis();
-                    inBackground(() -> {
-                        if (announced) {
-                            discovery.renewInRegistries(self.get(), due);
-                        }
-                        checkRegistriesLater(due ? now : renewedAt);
-                    });
-                },
-                NodeRegistry.RETRY.toMillis());
     }
 
     /** Removes the file of a node that is gone. */

@@ -49,10 +49,11 @@ class SessionCodecTests {
                 "test",
                 Map.of(),
                 new PeerAddress("10.0.0.7", 9100),
-                true);
+                true,
+                new NodeRegistration(-1, 2, true, true, 3));
 
         assertThat(SessionCodec.decode(SessionCodec.encode(sent))).isEqualTo(sent);
-        assertThat(sent.over(7, null).seen()).isNull();
+        assertThat(sent.over(7, null, null).seen()).isNull();
     }
 
     @Test

@@ -210,14 +210,14 @@ class DiscoveryChainTests {
     void registryIsAskedLast() {
         first.contacts = List.of(contact(1));
 
-        assertThat(contacts(new DiscoveryChain(List.of(new Registry(List.of(contact(2))), first))))
+        assertThat(contacts(new DiscoveryChain(List.of(new FakeRegistry(List.of(contact(2))), first))))
                 .containsExactly(contact(1), contact(2));
     }
 
     @Test
     void registryListsAllNodesUnlessSomeMayBeFoundInAnotherWay() {
         Path data = Path.of("data");
-        Registry registry = new Registry(List.of());
+        NodeRegistry registry = new FakeRegistry(List.of());
         DiscoveryChain alone = new DiscoveryChain(List.of(new FileDiscovery(data.resolve("discovery")), registry));
         StaticDiscovery list = new StaticDiscovery(Path.of("topology"), 9100);
 
@@ -227,19 +227,6 @@ class DiscoveryChainTests {
         assertThat(new DiscoveryChain(List.of(list, registry)).listsAllNodes(data))
                 .isFalse();
         assertThat(new DiscoveryChain(List.of(first, registry)).isConclusive()).isFalse();
-    }
-
-    private record Registry(List<Contact> contacts) implements NodeRegistry {
-
-        @Override
-        public String name() {
-            return "registry";
-        }
-
-        @Override
-        public String location() {
-            return "the registry";
-        }
     }
 
     private static Contact contact(int port) {

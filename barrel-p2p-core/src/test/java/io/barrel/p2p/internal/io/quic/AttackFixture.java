@@ -112,6 +112,7 @@ final class AttackFixture implements AutoCloseable {
                 NodeId.of(name + "@test"),
                 () -> identity,
                 () -> session,
+                peer -> null,
                 FileTrustStore.open(base.resolve(name + "-trusts"), 16, Clock.systemUTC()),
                 new NoRevocations(),
                 new SecureRandom());

@@ -86,6 +86,7 @@ class AuthVectorsTests {
                 node.id,
                 () -> identity(vector),
                 () -> node.session,
+                peer -> null,
                 node.trust,
                 new NoRevocations(),
                 alwaysTheNonce);

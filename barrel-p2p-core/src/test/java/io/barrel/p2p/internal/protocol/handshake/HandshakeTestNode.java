@@ -86,7 +86,7 @@ public final class HandshakeTestNode {
     }
 
     HandshakeFactory handshakes() {
-        return new HandshakeFactory(config, id, () -> identity, () -> session, trust, revoked, random);
+        return new HandshakeFactory(config, id, () -> identity, () -> session, peer -> null, trust, revoked, random);
     }
 
     private static AuthConfig config(boolean enabled, TrustMode mode, String cookie, List<String> cookieOnly) {

@@ -29,7 +29,7 @@ class HandshakeTests {
         assertThat(bobAsSeen.publicKey()).isEqualTo(bob.identity.publicKey());
         assertThat(bobAsSeen.assurance()).isEqualTo(Assurance.IDENTITY);
         assertThat(aliceAsSeen.node()).isEqualTo(alice.id);
-        assertThat(aliceAsSeen.session()).isEqualTo(alice.session.over(5, null));
+        assertThat(aliceAsSeen.session()).isEqualTo(alice.session.over(5, null, null));
         assertThat(bobAsSeen.session()).isEqualTo(bob.session);
         assertThat(bobAsSeen.linkId()).isEqualTo(aliceAsSeen.linkId()).isNotZero();
         assertThat(alice.trust.find(bob.id).orElseThrow().publicKey()).isEqualTo(bob.identity.publicKey());

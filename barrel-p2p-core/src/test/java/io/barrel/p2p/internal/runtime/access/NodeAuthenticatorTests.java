@@ -61,6 +61,7 @@ class NodeAuthenticatorTests {
                 new AuthStatistics(),
                 (node, session) -> session.incarnation() < LINKED,
                 admissions,
+                null,
                 loop,
                 executor,
                 event -> {},

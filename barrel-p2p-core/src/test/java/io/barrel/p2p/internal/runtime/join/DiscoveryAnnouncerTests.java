@@ -2,10 +2,8 @@ package io.barrel.p2p.internal.runtime.join;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.internal.io.discovery.DiscoveryChain;
-import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.discovery.StaleEndpoint;
 import io.barrel.p2p.internal.io.link.ManualLoop;
 import io.barrel.p2p.internal.runtime.loop.ManualExecutor;
@@ -96,65 +94,6 @@ class DiscoveryAnnouncerTests {
         announcer.resume();
         worker.runAll();
         assertThat(file()).content().contains("address h:1");
-    }
-
-    @Test
-    void registryIsRenewedEveryTwoMinutesAndSoonAfterAFailureUntilTheNodeLeaves() {
-        CountingRegistry registry = new CountingRegistry();
-        DiscoveryAnnouncer announcer = new DiscoveryAnnouncer(
-                new DiscoveryChain(List.of(registry)), () -> self, worker, loop, outdated::addAll);
-        registry.down = true;
-        announcer.start(() -> begun++);
-        pass(10);
-        assertThat(registry.announcements).isZero();
-
-        registry.down = false;
-        pass(5);
-        assertThat(registry.announcements).isOne();
-        pass(100);
-        assertThat(registry.announcements).isOne();
-        pass(130);
-        assertThat(registry.announcements).isEqualTo(3);
-
-        announcer.withdraw();
-        pass(600);
-        assertThat(registry.announcements).isEqualTo(3);
-    }
-
-    private void pass(int seconds) {
-        for (int i = 0; i < seconds; i++) {
-            loop.advance(1_000);
-            worker.runAll();
-        }
-    }
-
-    private static final class CountingRegistry implements NodeRegistry {
-
-        private boolean down;
-        private int announcements;
-
-        @Override
-        public String name() {
-            return "registry";
-        }
-
-        @Override
-        public String location() {
-            return "the registry";
-        }
-
-        @Override
-        public List<Contact> contacts() {
-            return List.of();
-        }
-
-        @Override
-        public void announce(Peer peer) throws IOException {
-            if (down) {
-                throw new IOException("it is down");
-            }
-            announcements++;
-        }
     }
 
     private DiscoveryAnnouncer announcer() {

@@ -33,6 +33,8 @@ final class DatabaseContributor implements EndpointContributor {
         endpoint.section("database", this::describe);
         endpoint.check(this::problems);
         endpoint.check(this::incidents);
+        beans.getBeanProvider(JdbcDiscovery.class)
+                .ifAvailable(discovery -> endpoint.check(() -> discovery.problems().stream()));
     }
 
     private Stream<Problem> incidents() {

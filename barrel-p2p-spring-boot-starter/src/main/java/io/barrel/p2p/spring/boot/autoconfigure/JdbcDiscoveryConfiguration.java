@@ -1,15 +1,14 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.discovery.DiscoveryBackend;
-import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.context.annotation.Bean;
@@ -21,17 +20,20 @@ import org.springframework.context.annotation.Configuration;
 final class JdbcDiscoveryConfiguration {
 
     @Bean
-    JdbcDiscovery p2pJdbcDiscovery(Database database, ObjectProvider<BarrelP2p> node) {
-        return new JdbcDiscovery(database, contacts -> isSettled(node.getObject(), contacts));
-    }
-
-    private static boolean isSettled(BarrelP2p node, List<Contact> contacts) {
-        return node.synchronization().status().isSynchronized()
-                && contacts.stream()
-                        .allMatch(contact -> Optional.ofNullable(contact.node())
-                                .flatMap(node.roster()::member)
-                                .filter(member -> member.status() == MemberStatus.ALIVE)
-                                .isPresent());
+    JdbcDiscovery p2pJdbcDiscovery(
+            Database database,
+            JdbcProperties properties,
+            ObjectProvider<SharedStoreConfig> store,
+            ObjectProvider<BarrelP2pConfig> config,
+            ObjectProvider<BarrelP2p> node) {
+        return new JdbcDiscovery(
+                database,
+                new JdbcDiscovery.Settings(
+                        store.stream().map(SharedStoreConfig::view).findFirst().orElse(null),
+                        properties.moved(),
+                        properties.lease().always(),
+                        () -> config.getObject().auth(),
+                        () -> node.getObject().synchronization().status().isSynchronized()));
     }
 
     /**

@@ -15,6 +15,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Database {
 
+    private final ClusterAdmission admission = new ClusterAdmission();
     private final DataSource dataSource;
     private final String tablePrefix;
     private final SingletonSupplier<String> cluster;
@@ -39,6 +40,11 @@ public final class Database {
     /** The application's data source. */
     public DataSource dataSource() {
         return dataSource;
+    }
+
+    /** Whether this node may write to the tables. */
+    public ClusterAdmission admission() {
+        return admission;
     }
 
     /** The name of the cluster, which each row carries. */

@@ -1,58 +1,66 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.base.framing.NodeRegistration;
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
-import io.barrel.p2p.spring.boot.internal.jdbc.NodeTable.Row;
-import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.dao.DataAccessException;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Discovery through the table {@code p2p_node}.
  *
  * <p>A node reads the table only after it has written its row, so of any two nodes, the later one finds the earlier. That
- * is why a node that has met all listed nodes need not read again before its next renewal: newcomers dial it.
+ * is why a node that is synchronized need not read for each look-up: newcomers dial it.
  *
- * <p>One thread at a time, as every backend; {@link #status} on any thread.
+ * <p>Any thread; statements are made by one at a time.
  */
 public final class JdbcDiscovery implements NodeRegistry {
 
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.JdbcDiscovery");
-
-    /** The row of a running node is younger than this. */
-    private static final long FRESH_MILLIS = RENEWAL.plus(RETRY.multipliedBy(2)).toMillis();
+    static final String LOGGER = "io.barrel.p2p.spring.boot.jdbc.JdbcDiscovery";
 
     /**
      * Of the nodes that may be running, the oldest comes first: nodes that start together then join through the same one,
      * and the rows of a crash loop come after it. The other rows follow, freshest first.
      */
     private static final Comparator<Row> BEST_FIRST = Comparator.<Row>comparingLong(
-                    row -> Math.max(FRESH_MILLIS, row.ageMillis()))
-            .thenComparingLong(Row::createdAt)
-            .thenComparing(Row::node);
+                    row -> Math.max(FRESH.toMillis(), row.ageMillis()))
+            .thenComparingLong(Row::startedAt)
+            .thenComparing(row -> row.node().value());
 
+    private final Database database;
     private final NodeTable table;
-    private final Predicate<List<Contact>> settled;
-
-    private @Nullable Peer self;
-    private boolean withdrawn;
-
-    /** What was read since the last announcement; null if nothing was. */
-    private @Nullable List<Contact> known;
-
+    private final Settings settings;
+    private final RegistryProblems problems;
+    private final long startedAt = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile @Nullable Peer self;
+    private volatile boolean withdrawn;
+    private volatile boolean suspended;
     private volatile boolean registered;
-    private volatile int listed;
+    private volatile Map<NodeId, Row> rows = Map.of();
+
+    private volatile long cookieTag;
+
+    /** Negative until it was read. */
+    private volatile long recordedTag = -1;
+
     private volatile @Nullable String failure;
 
     /**
@@ -66,13 +74,25 @@ public final class JdbcDiscovery implements NodeRegistry {
             boolean registered, int otherNodes, @Nullable String failure) {}
 
     /**
-     * Creates it without a connection.
+     * What discovery needs to know of its node.
      *
-     * @param settled whether this node is synchronized, and all of these contacts are live members
+     * @param store null if the store is off
+     * @param moved whether an operator has declared a move
+     * @param leased whether all work takes leases
      */
-    public JdbcDiscovery(Database database, Predicate<List<Contact>> settled) {
+    public record Settings(
+            @Nullable SharedStoreView store,
+            boolean moved,
+            boolean leased,
+            Supplier<AuthConfig> auth,
+            BooleanSupplier isSynchronized) {}
+
+    /** Creates it without a connection. */
+    public JdbcDiscovery(Database database, Settings settings) {
+        this.database = database;
         this.table = new NodeTable(database);
-        this.settled = settled;
+        this.settings = settings;
+        this.problems = new RegistryProblems(settings.leased());
     }
 
     @Override
@@ -82,99 +102,179 @@ public final class JdbcDiscovery implements NodeRegistry {
 
     @Override
     public String location() {
-        return "the table p2p_node";
+        return database.sql("the table p2p_node");
     }
 
     /** The state as of the last statement. */
     public Status status() {
-        return new Status(registered, listed, failure);
+        return new Status(registered, listed().size(), failure);
+    }
+
+    /** The nodes that run and are no members. */
+    public List<Problem> problems() {
+        return problems.current();
     }
 
     @Override
     public void announce(Peer peer) throws IOException {
         self = peer;
         withdrawn = false;
-        known = null;
-        execute(() -> register(peer));
-    }
-
-    private void register(Peer peer) {
-        registered = false;
-        table.write(peer);
-        registered = true;
+        database.admission().expect(true);
+        execute(() -> read(peer, true));
+        database.admission().expect(!listed().isEmpty());
     }
 
     @Override
     public void withdraw(NodeId node) throws IOException {
         Peer peer = self;
         withdrawn = true;
-        registered = false;
         if (peer != null) {
-            execute(() -> table.delete(peer));
+            execute(() -> unregister(peer));
         }
     }
 
     @Override
     public List<Contact> contacts() throws IOException {
+        Peer peer = self();
+        if (!registered || failure != null || !settings.isSynchronized().getAsBoolean()) {
+            execute(() -> read(peer, false));
+        }
+        return listed();
+    }
+
+    /** An expired row may be from a dump, and lead to another environment. If its node uses this table, it renews the row. */
+    private List<Contact> listed() {
+        return rows.values().stream()
+                .filter(row -> !row.isExpired())
+                .sorted(BEST_FIRST)
+                .map(row -> new Contact(row.node(), row.address()))
+                .toList();
+    }
+
+    @Override
+    public void refresh(Update update) throws IOException {
+        Peer peer = self();
+        if (withdrawn) {
+            throw new IOException("this node has left");
+        }
+        execute(() -> {
+            if (update == Update.SUSPEND && !suspended) {
+                unregister(peer);
+            }
+            suspended = update == Update.SUSPEND;
+            read(peer, update != Update.NONE);
+            if (update == Update.RENEW_AND_PRUNE || rows.size() > NodeTable.MAX_ROWS / 2) {
+                table.deleteExpired();
+            }
+        });
+    }
+
+    private Peer self() throws IOException {
         Peer peer = self;
         if (peer == null) {
             throw new IOException("this node has not written its row yet");
         }
-        if (known == null || withdrawn || !settled.test(known)) {
-            known = null;
-            execute(() -> known = lookUp(peer));
-        }
-        return Objects.requireNonNull(known);
+        return peer;
     }
 
-    private List<Contact> lookUp(Peer peer) {
-        if (!withdrawn && !registered) {
-            register(peer);
+    private void read(Peer peer, boolean renew) {
+        if (recordedTag < 0 && settings.store() != null) {
+            cookieTag = tagOf(settings.auth().get());
+            recordedTag = table.readCookieTag();
         }
-        List<Row> rows = table.read();
-        boolean truncated = rows.size() == NodeTable.MAX_ROWS;
-        if (!withdrawn && !truncated && rows.stream().noneMatch(row -> isOf(peer, row) && !row.isExpired())) {
-            register(peer);
-            rows = table.read();
+        boolean listsItself = !withdrawn && !suspended;
+        boolean writes = listsItself && (renew || !registered);
+        if (writes) {
+            table.write(peer, startedAt);
+            registered = true;
         }
-        if (truncated || rows.stream().anyMatch(Row::isExpired)) {
-            table.deleteExpired();
+        Map<NodeId, Row> read = new HashMap<>();
+        table.read().forEach(row -> read.put(row.node(), row));
+        Row own = read.remove(peer.node());
+        if (listsItself && !writes && (own == null || own.isExpired() || own.startedAt() < startedAt)) {
+            read(peer, true);
+        } else {
+            rows = Map.copyOf(read);
         }
-        // Expired rows are tried this one last time: in a long outage of the database, those of running nodes expire
-        // too.
-        List<Contact> contacts = rows.stream()
-                .filter(row -> !isOf(peer, row))
-                .sorted(BEST_FIRST)
-                .flatMap(JdbcDiscovery::contact)
-                .toList();
-        listed = contacts.size();
-        return contacts;
     }
 
-    private static boolean isOf(Peer peer, Row row) {
-        return row.node().equals(peer.node().value());
+    private void unregister(Peer peer) {
+        registered = false;
+        table.delete(peer);
     }
 
-    private static Stream<Contact> contact(Row row) {
-        try {
-            return Stream.of(new Contact(NodeId.of(row.node()), PeerAddress.parse(row.address())));
-        } catch (MalformedInputException e) {
-            // No node has written it, so none renews it.
-            log.atDebug().log("A row of p2p_node is ignored until it expires: {}", e.getMessage());
-            return Stream.empty();
+    @Override
+    public Map<NodeId, Row> rows() {
+        return rows;
+    }
+
+    @Override
+    public NodeRegistration registration(NodeId peer) {
+        SharedStoreView store = settings.store();
+        Row row = rows.get(peer);
+        return new NodeRegistration(
+                store == null ? 0 : store.storeId(),
+                startedAt,
+                registered && failure == null,
+                settings.moved(),
+                row == null ? 0 : row.startedAt());
+    }
+
+    @Override
+    public Owner owner() {
+        if (recordedTag <= 0 || cookieTag == 0) {
+            return Owner.UNKNOWN;
         }
+        return recordedTag == cookieTag ? Owner.THIS_CLUSTER : Owner.ANOTHER_CLUSTER;
+    }
+
+    @Override
+    public void claim() throws IOException {
+        if (recordedTag >= 0 && recordedTag != cookieTag) {
+            execute(() -> table.writeCookieTag(cookieTag));
+            recordedTag = cookieTag;
+        }
+    }
+
+    /** Sixteen bits tell two cookies apart, and do not identify one. While the cookie is being changed, none is on record. */
+    private long tagOf(AuthConfig auth) {
+        byte[] mac =
+                auth.cookie().newMac().doFinal(("registry " + database.cluster()).getBytes(StandardCharsets.UTF_8));
+        return auth.previousCookies().isEmpty() ? 1L + ByteBuffer.wrap(mac).getChar() : 0;
+    }
+
+    @Override
+    public void report(List<Finding> findings) {
+        problems.update(withdrawn ? List.of() : findings);
+        SharedStoreView store = settings.store();
+        if (store != null) {
+            store.setSplit(findings.stream().anyMatch(finding -> finding.cause() == Cause.UNREACHABLE));
+        }
+    }
+
+    @Override
+    public void setRefused(boolean refused) {
+        database.admission().decide(refused);
     }
 
     private void execute(Runnable statements) throws IOException {
         try {
+            lock.lockInterruptibly();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the database has not answered the previous statement", e);
+        }
+        try {
             statements.run();
             failure = null;
-        } catch (DataAccessException e) {
-            Throwable cause = e.getMostSpecificCause();
+        } catch (RuntimeException e) {
+            Throwable cause = NestedExceptionUtils.getMostSpecificCause(e);
             // A look-up that takes too long is interrupted while it waits for the pool, and that has no message.
             String reason = cause.getMessage() != null ? cause.getMessage() : e.getMessage() + ": " + cause;
             failure = reason;
             throw new IOException(reason, e);
+        } finally {
+            lock.unlock();
         }
     }
 }

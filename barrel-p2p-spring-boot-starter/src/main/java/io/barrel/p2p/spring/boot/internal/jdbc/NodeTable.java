@@ -1,17 +1,22 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
+import io.barrel.p2p.wire.MalformedInputException;
+import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
-import java.time.Duration;
+import io.barrel.p2p.wire.PeerAddress;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.RowMapper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DuplicateKeyException;
 
 /** The statements of the table {@code p2p_node}. Times are those of the database's clock. Any thread. */
 final class NodeTable {
-
-    /** After this time without a renewal, a row is that of a dead node. */
-    static final Duration EXPIRY = NodeRegistry.RENEWAL.multipliedBy(5);
 
     /** The most rows that are read at once. */
     static final int MAX_ROWS = 1_024;
@@ -19,61 +24,94 @@ final class NodeTable {
     /** Shorter than a look-up of contacts may take: an interrupt does not end a statement. */
     private static final int NETWORK_TIMEOUT_MILLIS = 5_000;
 
-    private static final RowMapper<Row> ROW =
-            (row, index) -> new Row(row.getString(1), row.getString(2), row.getLong(3), row.getLong(4));
+    private static final Logger log = LoggerFactory.getLogger(JdbcDiscovery.LOGGER);
 
     private final Database database;
-
-    /**
-     * A row as it was read; its texts may be malformed.
-     *
-     * @param ageMillis the time since its last renewal
-     */
-    record Row(String node, String address, long createdAt, long ageMillis) {
-
-        boolean isExpired() {
-            return ageMillis >= EXPIRY.toMillis();
-        }
-    }
 
     NodeTable(Database database) {
         this.database = database;
     }
 
     /** Inserts or renews the row of a node. */
-    void write(Peer node) {
+    void write(Peer node, long startedAt) {
         String sql = switch (database.dialect()) {
             case H2 -> """
                     merge into p2p_node t
-                    using (values (cast(? as varchar), cast(? as varchar), cast(? as varchar), %1$s))
-                        as s (cluster_name, node_name, address, written_at)
+                    using (values (cast(? as varchar), cast(? as varchar), cast(? as varchar), cast(? as bigint), %1$s))
+                        as s (cluster_name, node_name, address, created_at, written_at)
                     on t.cluster_name = s.cluster_name and t.node_name = s.node_name
-                    when matched then update set address = s.address, renewed_at = s.written_at
+                    when matched then update set address = s.address, created_at = s.created_at, renewed_at = s.written_at
                     when not matched then insert (cluster_name, node_name, address, created_at, renewed_at)
-                        values (s.cluster_name, s.node_name, s.address, s.written_at, s.written_at)""";
+                        values (s.cluster_name, s.node_name, s.address, s.created_at, s.written_at)""";
             case POSTGRESQL -> """
                     insert into p2p_node (cluster_name, node_name, address, created_at, renewed_at)
-                    values (?, ?, ?, %1$s, %1$s)
+                    values (?, ?, ?, ?, %1$s)
                     on conflict (cluster_name, node_name)
-                    do update set address = excluded.address, renewed_at = excluded.renewed_at""";
+                    do update set address = excluded.address, created_at = excluded.created_at, renewed_at = excluded.renewed_at""";
             case MYSQL -> """
                     insert into p2p_node (cluster_name, node_name, address, created_at, renewed_at)
-                    values (?, ?, ?, %1$s, %1$s)
-                    on duplicate key update address = values(address), renewed_at = values(renewed_at)""";
+                    values (?, ?, ?, ?, %1$s)
+                    on duplicate key update address = values(address), created_at = values(created_at), renewed_at = values(renewed_at)""";
         };
         update(
                 sql.formatted(database.dialect().now()),
                 database.cluster(),
                 node.node().value(),
-                node.address().toString());
+                node.address().toString(),
+                startedAt);
     }
 
     /** The rows of the cluster, freshest first; at most {@link #MAX_ROWS}. */
     List<Row> read() {
-        String sql =
-                "select node_name, address, created_at, " + database.dialect().now() + " - renewed_at from p2p_node"
-                        + " where cluster_name = ? order by renewed_at desc limit " + MAX_ROWS;
-        return call(jdbc -> jdbc.query(sql, ROW, database.cluster()));
+        String sql = "select node_name, address, created_at, renewed_at, "
+                + database.dialect().now() + " - renewed_at from p2p_node"
+                + " where cluster_name = ? order by renewed_at desc limit " + MAX_ROWS;
+        return call(jdbc -> jdbc.query(database.sql(sql), (row, index) -> parse(row), database.cluster())).stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<Row> parse(ResultSet row) throws SQLException {
+        try {
+            return Optional.of(new Row(
+                    NodeId.of(row.getString(1)),
+                    PeerAddress.parse(row.getString(2)),
+                    row.getLong(3),
+                    row.getLong(4),
+                    row.getLong(5)));
+        } catch (MalformedInputException e) {
+            // No node has written it, so none renews it.
+            log.atDebug().log("A registration is ignored until it expires: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** The tag of the cookie that is on record; 0 if there is none. It is in {@code p2p_entry}, whose rows do not expire. */
+    long readCookieTag() {
+        String sql = "select checksum from p2p_entry where cluster_name = ? and replica = 'cookie'";
+        return call(jdbc -> jdbc.query(database.sql(sql), (row, index) -> row.getLong(1), database.cluster())).stream()
+                .findFirst()
+                .orElse(0L);
+    }
+
+    void writeCookieTag(long tag) {
+        if (update(
+                        "update p2p_entry set checksum = ? where cluster_name = ? and replica = 'cookie'",
+                        tag,
+                        database.cluster())
+                == 0) {
+            try {
+                update(
+                        "insert into p2p_entry (cluster_name, replica, bucket, entry_key, entry_version, written_at, bytes,"
+                                + " checksum, set_aside) values (?, 'cookie', 0, ?, ?, 0, 0, ?, false)",
+                        database.cluster(),
+                        new byte[1],
+                        new byte[1],
+                        tag);
+            } catch (DuplicateKeyException e) {
+                log.atDebug().log("Another node has recorded its cookie first");
+            }
+        }
     }
 
     /** Deletes the row of a node, unless a successor of the same name has written it. */
@@ -91,11 +129,11 @@ final class NodeTable {
                 "delete from p2p_node where cluster_name = ? and renewed_at <= "
                         + database.dialect().now() + " - ?",
                 database.cluster(),
-                EXPIRY.toMillis());
+                NodeRegistry.EXPIRY.toMillis());
     }
 
-    private void update(String sql, Object... arguments) {
-        call(jdbc -> jdbc.update(sql, arguments));
+    private int update(String sql, Object... arguments) {
+        return call(jdbc -> jdbc.update(database.sql(sql), arguments));
     }
 
     private <T extends @Nullable Object> T call(AutoCommitConnection.Work<T> work) {

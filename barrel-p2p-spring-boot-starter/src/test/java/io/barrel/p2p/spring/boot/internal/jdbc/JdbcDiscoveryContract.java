@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
+import io.barrel.p2p.security.AuthConfig;
+import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
@@ -16,6 +20,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +74,7 @@ abstract class JdbcDiscoveryContract {
 
     @Test
     void clustersAndNamesThatDifferInCaseAreApart() throws IOException {
-        new JdbcDiscovery(new Database(pool, () -> "Shop"), contacts -> false).announce(peer("other"));
+        new JdbcDiscovery(new Database(pool, () -> "Shop"), settings(() -> false)).announce(peer("other"));
         started("A");
 
         assertThat(found(started("a"))).containsExactly("A");
@@ -94,16 +100,54 @@ abstract class JdbcDiscoveryContract {
     }
 
     @Test
-    void expiredRowIsTriedOnceMoreAndDeletedUnlessItWasRenewed() throws IOException {
+    void expiredRowIsNotDialledAndIsDeletedUnlessItWasRenewed() throws IOException {
         started("dead");
         JdbcDiscovery alive = started("alive");
-        age("dead", NodeTable.EXPIRY);
-        age("alive", NodeTable.EXPIRY);
+        age("dead", NodeRegistry.EXPIRY);
+        age("alive", NodeRegistry.EXPIRY);
         alive.announce(peer("alive"));
         JdbcDiscovery a = started("a");
 
-        assertThat(found(a)).containsExactly("alive", "dead");
         assertThat(found(a)).containsExactly("alive");
+        a.refresh(NodeRegistry.Update.RENEW_AND_PRUNE);
+        assertThat(rows()).containsExactlyInAnyOrder("a@h", "alive@h");
+    }
+
+    @Test
+    void rowIdentifiesTheLatestProcessOfItsName() throws IOException {
+        started("a");
+        JdbcDiscovery again = started("a");
+
+        assertThat(started("b").registration(peer("a").node()).peerStartedAt())
+                .isEqualTo(again.registration(peer("b").node()).startedAt());
+    }
+
+    @Test
+    void suspendedNodeReadsWithoutWritingItsRow() throws IOException {
+        started("b");
+        JdbcDiscovery a = started("a");
+
+        a.refresh(NodeRegistry.Update.SUSPEND);
+        assertThat(found(a)).containsExactly("b");
+        assertThat(rows()).containsExactly("b@h");
+
+        a.refresh(NodeRegistry.Update.NONE);
+        assertThat(rows()).containsExactlyInAnyOrder("a@h", "b@h");
+    }
+
+    @Test
+    void cookieIsOnRecordUntilItIsBeingChanged() throws IOException {
+        new Schema(database).create("p2p_entry");
+        JdbcDiscovery first = withCookies("first");
+        assertThat(first.owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
+
+        first.claim();
+        assertThat(withCookies("first").owner()).isEqualTo(NodeRegistry.Owner.THIS_CLUSTER);
+        assertThat(withCookies("second").owner()).isEqualTo(NodeRegistry.Owner.ANOTHER_CLUSTER);
+
+        withCookies("second", "first").claim();
+        assertThat(withCookies("first").owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
+        assertThat(withCookies("second").owner()).isEqualTo(NodeRegistry.Owner.UNKNOWN);
     }
 
     @Test
@@ -127,7 +171,9 @@ abstract class JdbcDiscoveryContract {
         update("insert into p2p_node values " + String.join(", ", dead));
         started("b");
 
-        assertThat(found(started("a"))).hasSize(NodeTable.MAX_ROWS - 1).startsWith("b");
+        JdbcDiscovery a = started("a");
+        assertThat(found(a)).containsExactly("b");
+        a.refresh(NodeRegistry.Update.NONE);
         assertThat(rows()).containsExactlyInAnyOrder("a@h", "b@h");
     }
 
@@ -198,7 +244,23 @@ abstract class JdbcDiscoveryContract {
     }
 
     private JdbcDiscovery backend() {
-        return new JdbcDiscovery(database, contacts -> settled);
+        return new JdbcDiscovery(database, settings(() -> settled));
+    }
+
+    static JdbcDiscovery.Settings settings(BooleanSupplier isSynchronized) {
+        return new JdbcDiscovery.Settings(
+                null, false, false, () -> AuthConfig.builder().build(), isSynchronized);
+    }
+
+    private JdbcDiscovery withCookies(String cookie, String... previous) throws IOException {
+        AuthConfig auth = AuthConfig.builder()
+                .cookie(Cookie.of(cookie))
+                .previousCookies(Stream.of(previous).map(Cookie::of).toList())
+                .build();
+        JdbcDiscovery backend = new JdbcDiscovery(
+                database, new JdbcDiscovery.Settings(new SharedStoreView(), false, false, () -> auth, () -> false));
+        backend.announce(peer(cookie));
+        return backend;
     }
 
     private JdbcDiscovery started(String name) throws IOException {
@@ -219,7 +281,7 @@ abstract class JdbcDiscoveryContract {
 
     private void age(String name, Duration by) {
         update(
-                "update p2p_node set created_at = created_at - %1$d, renewed_at = renewed_at - %1$d where node_name = '%2$s@h'"
+                "update p2p_node set created_at = created_at - %1$d * 1000, renewed_at = renewed_at - %1$d where node_name = '%2$s@h'"
                         .formatted(by.toMillis(), name));
     }
 

@@ -1,0 +1,357 @@
+package io.barrel.p2p.internal.runtime.join;
+
+import io.barrel.p2p.discovery.Contact;
+import io.barrel.p2p.internal.base.framing.NodeRegistration;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry.Finding;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry.Owner;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry.Row;
+import io.barrel.p2p.internal.io.discovery.NodeRegistry.Update;
+import io.barrel.p2p.internal.io.link.DialFailure;
+import io.barrel.p2p.internal.io.link.Loop;
+import io.barrel.p2p.internal.protocol.handshake.AuthenticatedPeer;
+import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
+import io.barrel.p2p.internal.protocol.handshake.RegistryCheck;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.AuthFailure;
+import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.Peer;
+import io.barrel.p2p.wire.PeerAddress;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps this node's row in a registry, and compares the other rows with the members and with new peers. On the loop. */
+public final class RegistryMonitor implements RegistryCheck {
+
+    private static final long TICK_MILLIS = 1_000;
+    private static final long READ_MILLIS = 10_000;
+
+    /** The period of reads and renewals while a listed node is no member, or the registry fails. */
+    private static final long DOUBT_MILLIS = 4_000;
+
+    /** How long a handshake waits for the registry: less than a dial may take. The next one finds the result. */
+    private static final long ADMISSION_MILLIS = 2_000;
+
+    /** Bounds the nodes that are remembered for a failed handshake. */
+    private static final int MAX_OUTSIDERS = 2_048;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.contacts.AnnouncementUpkeep");
+
+    private final NodeRegistry registry;
+    private final Loop loop;
+    private final Executor worker;
+    private final Roster roster;
+    private final Consumer<Contact> dial;
+    private final Map<NodeId, RegistryEvidence> outsiders = new LinkedHashMap<>();
+
+    /** Who waits for a read that has not begun; each is told whether it succeeded. */
+    private final List<Consumer<Boolean>> waiting = new ArrayList<>();
+
+    private boolean reading;
+    private boolean renewalDue;
+    private boolean suspended;
+    private boolean accepted;
+    private boolean claimed;
+    private long readAt;
+    private long prunedAt;
+    private long promptedAt = Long.MIN_VALUE / 2;
+    private long undisputedSince;
+
+    /**
+     * Does nothing before {@link #start}.
+     *
+     * @param worker the thread that announces and withdraws this node
+     * @param dial tries to join through a contact
+     */
+    public RegistryMonitor(NodeRegistry registry, Loop loop, Executor worker, Roster roster, Consumer<Contact> dial) {
+        this.registry = registry;
+        this.loop = loop;
+        this.worker = worker;
+        this.roster = roster;
+        this.dial = dial;
+        this.prunedAt = loop.now();
+        this.undisputedSince = prunedAt;
+    }
+
+    /** The node has been announced, or that takes long. */
+    public void start() {
+        read();
+        loop.schedule(this::tick, TICK_MILLIS);
+    }
+
+    private void tick() {
+        loop.schedule(this::tick, TICK_MILLIS);
+        review();
+        if (loop.now() - readAt >= (mustRenew() ? DOUBT_MILLIS : READ_MILLIS)) {
+            read();
+            outsiders.values().stream()
+                    .filter(RegistryEvidence::isWorthDialling)
+                    .map(RegistryEvidence::peer)
+                    .findFirst()
+                    .ifPresent(peer -> dial.accept(new Contact(peer.node(), peer.address())));
+        }
+    }
+
+    private boolean mustRenew() {
+        return renewalDue || outsiders.values().stream().anyMatch(RegistryEvidence::isInDoubt);
+    }
+
+    private void review() {
+        registry.rows().values().stream()
+                .filter(row -> !isMember(row.node()))
+                .forEach(row -> evidence(row.node(), row.address()));
+        outsiders
+                .values()
+                .removeIf(
+                        of -> isMember(of.peer().node()) || (of.isEmpty() && (accepted || !of.excludes(isForeign()))));
+        List<Finding> findings = outsiders.values().stream()
+                .flatMap(of -> of.finding(isForeign()).stream())
+                .filter(finding -> !suspended || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
+                .toList();
+        if (findings.stream().anyMatch(finding -> finding.cause() != NodeRegistry.Cause.COPIED_DATABASE)) {
+            undisputedSince = loop.now();
+        }
+        registry.report(findings);
+    }
+
+    private RegistryEvidence evidence(NodeId node, PeerAddress address) {
+        Row row = registry.rows().get(node);
+        return outsiders.computeIfAbsent(
+                node, name -> new RegistryEvidence(new Peer(node, row == null ? address : row.address()), row));
+    }
+
+    private boolean isMember(NodeId node) {
+        return roster.member(node)
+                .filter(member -> member.status() == MemberStatus.ALIVE)
+                .isPresent();
+    }
+
+    private boolean isForeign() {
+        return !claimed && registry.owner() == Owner.ANOTHER_CLUSTER;
+    }
+
+    private void read() {
+        if (reading) {
+            return;
+        }
+        reading = true;
+        readAt = loop.now();
+        Update update = nextUpdate();
+        // A new cookie takes over once the former one has stayed away for longer than a restart takes.
+        boolean claims =
+                accepted && !claimed && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
+        List<Consumer<Boolean>> callers = List.copyOf(waiting);
+        waiting.clear();
+        execute(worker, () -> {
+            boolean done = refresh(update, claims);
+            execute(loop, () -> {
+                claimed |= claims && done;
+                onRead(done, callers);
+            });
+        });
+    }
+
+    private Update nextUpdate() {
+        boolean renews = mustRenew();
+        renewalDue = false;
+        if (suspended) {
+            return Update.SUSPEND;
+        }
+        if (readAt - prunedAt >= NodeRegistry.RENEWAL.toMillis() - READ_MILLIS) {
+            prunedAt = readAt;
+            return Update.RENEW_AND_PRUNE;
+        }
+        return renews ? Update.RENEW : Update.NONE;
+    }
+
+    /** On the worker. The registry reports its failures itself. */
+    private boolean refresh(Update update, boolean claims) {
+        try {
+            registry.refresh(update);
+            if (claims) {
+                registry.claim();
+            }
+            return true;
+        } catch (IOException e) {
+            log.atDebug().setCause(e).log("Cannot use {}", registry.location());
+            return false;
+        }
+    }
+
+    private static void execute(Executor executor, Runnable task) {
+        try {
+            executor.execute(task);
+        } catch (RejectedExecutionException e) {
+            log.atDebug().log("The registry is not needed: the node is stopping");
+        }
+    }
+
+    private void onRead(boolean done, List<Consumer<Boolean>> callers) {
+        reading = false;
+        renewalDue |= !done;
+        if (done) {
+            outsiders.forEach((node, of) -> of.onRead(registry.rows().get(node), loop.now()));
+        } else {
+            outsiders.values().forEach(of -> of.onReadFailed(loop.now()));
+        }
+        callers.forEach(caller -> caller.accept(done));
+        review();
+        if (!waiting.isEmpty()) {
+            read();
+        }
+    }
+
+    /** Calls back once, with whether a read that began after this call has succeeded in time. */
+    private void afterRead(Consumer<Boolean> callback) {
+        AtomicBoolean called = new AtomicBoolean();
+        Consumer<Boolean> once = done -> {
+            if (!called.getAndSet(true)) {
+                callback.accept(done);
+            }
+        };
+        waiting.add(once);
+        loop.schedule(
+                () -> {
+                    waiting.remove(once);
+                    once.accept(false);
+                },
+                ADMISSION_MILLIS);
+        read();
+    }
+
+    @Override
+    public void admit(AuthenticatedPeer peer, Consumer<@Nullable AuthFailure> callback) {
+        NodeId node = peer.node();
+        NodeRegistration ours = peer.localSession().registration();
+        NodeRegistration theirs = peer.session().registration();
+        boolean wasMember = roster.member(node)
+                .filter(member -> member.incarnation() == peer.session().incarnation())
+                .isPresent();
+        boolean wasCopy = outsiders.containsKey(node) && outsiders.get(node).isCopy();
+        if (ours == null
+                || theirs == null
+                || wasMember
+                || isListed(node, theirs)
+                || !(ours.mustShareTableWith(theirs) || (wasCopy && !ours.moved() && !theirs.moved()))) {
+            callback.accept(null);
+            return;
+        }
+        afterRead(done -> {
+            if (isListed(node, theirs)) {
+                callback.accept(null);
+            } else if (!done || !theirs.written()) {
+                callback.accept(AuthFailure.DATABASE_UNAVAILABLE);
+            } else {
+                if (ours.startedAt() > theirs.startedAt()) {
+                    onRefusal(node, peer.session().address(), AuthFailure.DATABASE_MISMATCH);
+                }
+                callback.accept(AuthFailure.DATABASE_MISMATCH);
+            }
+        });
+    }
+
+    /** A copy may list the nodes of the original, but the original never lists a process that runs on the copy. */
+    private boolean isListed(NodeId node, NodeRegistration registration) {
+        Row row = registry.rows().get(node);
+        return row != null && row.startedAt() == registration.startedAt();
+    }
+
+    @Override
+    public void onHandshakeCompleted(HandshakeReport report) {
+        NodeId node = report.node();
+        AuthFailure failure = report.failure();
+        if (node == null || report.isMisdirected()) {
+            return;
+        }
+        if (failure == null) {
+            outsiders.remove(node);
+        } else if (failure == AuthFailure.DATABASE_MISMATCH) {
+            if (report.byPeer()) {
+                onRefusal(node, report.address(), failure);
+            }
+        } else if (report.incoming()) {
+            // The peer watches this node's row, to learn whether its table is a copy.
+            renewalDue = true;
+            if (loop.now() - promptedAt >= READ_MILLIS) {
+                promptedAt = loop.now();
+                afterRead(done -> onRefusedIncoming(node, failure));
+            } else {
+                onRefusedIncoming(node, failure);
+            }
+        }
+    }
+
+    /** The name is not proved, so this leads to a finding only. */
+    private void onRefusedIncoming(NodeId node, AuthFailure failure) {
+        review();
+        RegistryEvidence of = outsiders.get(node);
+        if (of != null && failure == AuthFailure.COOKIE_MISMATCH) {
+            if (isYounger(node)) {
+                of.onRegistered();
+            }
+            of.onRefusal(failure, loop.now());
+        }
+    }
+
+    private boolean isYounger(NodeId node) {
+        NodeRegistration ours = registry.registration(node);
+        return ours.peerStartedAt() > ours.startedAt();
+    }
+
+    private void onRefusal(NodeId node, PeerAddress address, AuthFailure reason) {
+        if (outsiders.size() < MAX_OUTSIDERS) {
+            evidence(node, address).onRefusal(reason, loop.now());
+        }
+    }
+
+    /** A dial has failed. Returns whether it met a node of another environment, for which this one must not wait. */
+    public boolean onDialFailed(DialFailure failure) {
+        NodeId node = failure.node();
+        AuthFailure reason = failure.authentication();
+        review();
+        RegistryEvidence of = node == null ? null : outsiders.get(node);
+        if (node == null || reason == null || of == null || !failure.responded()) {
+            return reason == AuthFailure.DATABASE_MISMATCH;
+        }
+        of.onRefusal(reason, loop.now());
+        if (of.isCopy() || reason != AuthFailure.COOKIE_MISMATCH) {
+            return of.isCopy();
+        }
+        boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
+        if (!first && !accepted) {
+            of.onPrecedes();
+        }
+        return first;
+    }
+
+    /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
+    public boolean isExcluded() {
+        return !accepted && outsiders.values().stream().anyMatch(of -> of.excludes(isForeign()));
+    }
+
+    /** The row of a refused node is withdrawn, once the cluster has had a moment to see it. */
+    public void setRefused(boolean refused) {
+        registry.setRefused(refused);
+        if (suspended != refused) {
+            suspended = refused;
+            loop.schedule(this::read, refused ? TICK_MILLIS : 0);
+        }
+    }
+
+    /** The node is synchronized for the first time. */
+    public void onAccepted() {
+        accepted = true;
+        read();
+    }
+}

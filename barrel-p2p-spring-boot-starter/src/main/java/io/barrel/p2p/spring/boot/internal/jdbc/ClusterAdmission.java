@@ -1,0 +1,45 @@
+package io.barrel.p2p.spring.boot.internal.jdbc;
+
+import io.barrel.p2p.internal.io.discovery.NodeRegistry;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Whether the cluster refuses this node, for the parts that write to its tables directly. Any thread. */
+public final class ClusterAdmission {
+
+    /** Longer than a search among silent contacts. */
+    private static final long TIMEOUT_SECONDS = 5;
+
+    private final CountDownLatch decided = new CountDownLatch(1);
+    private volatile boolean expected;
+    private volatile boolean refused;
+
+    /** Whether other nodes may be listed, whose answer is worth waiting for. */
+    void expect(boolean answer) {
+        expected = answer;
+    }
+
+    void decide(boolean refused) {
+        this.refused = refused;
+        decided.countDown();
+    }
+
+    public boolean isRefused() {
+        return refused;
+    }
+
+    /** Waits for the answer to a node that has just started, and throws an {@link IllegalStateException} if it is refused. */
+    public void require() {
+        try {
+            if (expected && decided.getCount() > 0 && !decided.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                expected = false;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while this node joined its cluster", e);
+        }
+        if (refused) {
+            throw new IllegalStateException(NodeRegistry.REFUSED);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.barrel.p2p.spring.boot.internal.jdbc;
+
+import io.barrel.p2p.internal.io.discovery.NodeRegistry.Finding;
+import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the findings of discovery into problems, and logs each when it begins. Updated on the loop; read by any thread. */
+final class RegistryProblems {
+
+    private static final Logger log = LoggerFactory.getLogger(JdbcDiscovery.LOGGER);
+
+    private final boolean leased;
+    private volatile List<Finding> findings = List.of();
+
+    RegistryProblems(boolean leased) {
+        this.leased = leased;
+    }
+
+    List<Problem> current() {
+        return findings.stream().map(this::problem).toList();
+    }
+
+    void update(List<Finding> next) {
+        Set<Finding> known = Set.copyOf(findings);
+        findings = next;
+        next.stream()
+                .filter(finding -> !known.contains(finding))
+                .map(this::problem)
+                .forEach(problem -> log.atWarn().log("{} {}", problem.cause(), problem.action()));
+    }
+
+    private Problem problem(Finding finding) {
+        String name = finding.peer().node().value();
+        String node = name + " at " + finding.peer().address();
+        String unreachable = node + " is running and uses this database, but is unreachable from this node. ";
+        String open = "Open UDP port " + finding.peer().address().port()
+                + " between the instances, and check barrel.p2p.advertise-address";
+        return switch (finding.cause()) {
+            case UNREACHABLE ->
+                leased
+                        ? Problem.warning(
+                                "node_unreachable",
+                                "database",
+                                name,
+                                unreachable + "With barrel.p2p.jdbc.lease.always, jobs, reminders and maps work; cache"
+                                        + " evictions, messages, services and shards do not.",
+                                open + ", if you need those.")
+                        : Problem.error(
+                                "node_unreachable",
+                                "database",
+                                name,
+                                unreachable + "Both may lead, and run the same jobs and reminders.",
+                                open + ". If there is no network between them, set barrel.p2p.jdbc.lease.always=true.");
+            case COPIED_DATABASE ->
+                Problem.warning(
+                        "database_copied",
+                        "database",
+                        name,
+                        node + " uses another database, and one of the two is a copy of the other. The nodes exchange"
+                                + " nothing, and each serves its own database.",
+                        "If the database has moved, start the nodes of the new one with barrel.p2p.jdbc.moved=true."
+                                + " Otherwise keep the other environment out of the seed nodes.");
+            case OTHER_COOKIE ->
+                Problem.error(
+                        "database_shared",
+                        "database",
+                        name,
+                        node + " uses the same tables and cluster name with another cookie.",
+                        "Give each application its own barrel.p2p.cluster-name, or all nodes the same"
+                                + " barrel.p2p.cookie. Then restart the nodes that were refused.");
+        };
+    }
+}
