@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.engine;
 
+import io.barrel.p2p.internal.io.discovery.NodeRegistry;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.replica.ContactSearchResult;
 import io.barrel.p2p.internal.runtime.join.RegistryMonitor;
@@ -29,7 +30,8 @@ final class RefusalGate {
     RefusalGate(@Nullable SharedStoreDriver store, @Nullable RegistryMonitor registry, Loop loop) {
         this.store = store;
         this.registry = registry;
-        if (store != null) { // HOLD
+        if (store != null) {
+            store.holdWrites();
         }
         if (store != null || registry != null) {
             loop.schedule(
@@ -69,7 +71,11 @@ final class RefusalGate {
             return;
         }
         state = next;
-        // STORE
+        if (store != null && next == State.REFUSED) {
+            store.refuseWrites(NodeRegistry.REFUSED);
+        } else if (store != null) {
+            store.releaseWrites();
+        }
         if (registry != null) {
             registry.setRefused(next == State.REFUSED);
             if (next == State.ACCEPTED) {

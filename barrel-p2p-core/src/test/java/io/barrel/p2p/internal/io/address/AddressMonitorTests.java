@@ -61,7 +61,7 @@ class AddressMonitorTests {
     }
 
     private void link(PeerAddress announced, PeerAddress seen) {
-        Session session = new Session(1, 1, List.of(), announced, 1, 0, 64, "default", Map.of(), seen, false);
+        Session session = new Session(1, 1, List.of(), announced, 1, 0, 64, "default", Map.of(), seen, false, null);
         links.linkUp(FakeLink.from(NodeId.of("peer@test"), session), null);
     }
 

@@ -119,7 +119,7 @@ class LinkRenewalTests {
 
     @Test
     void peerThatRequestsADialBackIsDialled() {
-        Session asking = new Session(1, 1, List.of(), address, 1, 0, 64, "default", Map.of(), null, true);
+        Session asking = new Session(1, 1, List.of(), address, 1, 0, 64, "default", Map.of(), null, true, null);
 
         renewal.linkUp(up(FakeLink.from(A, asking), false));
         assertThat(dials).isEmpty();

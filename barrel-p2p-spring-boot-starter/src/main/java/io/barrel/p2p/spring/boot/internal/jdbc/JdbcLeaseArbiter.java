@@ -70,6 +70,9 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
     @Override
     public CompletionStage<OptionalLong> acquire(LeaseRequest request, long minimumTerm) {
+        if (database.admission().isRefused()) {
+            return CompletableFuture.completedFuture(OptionalLong.empty());
+        }
         return call(jdbc -> {
             OptionalLong term = table.acquire(jdbc, request, minimumTerm);
             track(request, term.isPresent());

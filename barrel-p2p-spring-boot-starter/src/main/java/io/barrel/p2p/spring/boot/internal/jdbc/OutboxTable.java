@@ -51,6 +51,7 @@ public final class OutboxTable {
      * @return its id: the timestamp of the entry and a random number, in hexadecimal digits
      */
     public String insert(ReplicaEntry entry) {
+        database.admission().require();
         HexFormat hex = HexFormat.of();
         String id = hex.formatHex(entry.version().toByteArray(), 0, Long.BYTES) + hex.toHexDigits(random.nextLong());
         transactional.update(
