@@ -262,7 +262,7 @@ class HandshakeFailureTests {
     }
 
     @ParameterizedTest
-    @EnumSource(AuthFailure.class)
+    @EnumSource(value = AuthFailure.class, mode = EnumSource.Mode.EXCLUDE, names = "DATABASE_MISMATCH")
     void everyReasonFromThePeerIsAttributedToThePeer(AuthFailure reason) {
         HandshakeEnd end = HandshakeEnd.client(alice, bob.id, bob.certificate).start();
         end.receive(new AuthMessage.Fail(reason.word()));

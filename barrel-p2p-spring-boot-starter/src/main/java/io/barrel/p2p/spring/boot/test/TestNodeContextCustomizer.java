@@ -1,13 +1,18 @@
 package io.barrel.p2p.spring.boot.test;
 
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.spring.boot.autoconfigure.P2pConnectionDetails;
+import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -34,6 +39,16 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
     private static final String DATA_DIR = P2pProperties.PREFIX + ".data-dir";
     private static final String JDBC = P2pProperties.PREFIX + ".jdbc.enabled";
     private static final String JDBC_DISCOVERY = P2pProperties.PREFIX + ".jdbc.discovery.enabled";
+
+    private static final String CLUSTER_NAME = P2pProperties.PREFIX + ".cluster-name";
+
+    /** A test that sets one of these joins other nodes, and needs their cluster name. */
+    private static final Set<String> SEED_PROPERTIES = Set.of(
+            "contact-nodes",
+            "discovery.dir",
+            "discovery.static.contacts",
+            "discovery.static.file",
+            "discovery.dns.names");
 
     /** Set to an empty value, so that their defaults apply. */
     private static final Set<String> ISOLATED_PROPERTIES = Set.of(
@@ -76,7 +91,12 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
                 }
             }
         }
-        if (written.belowTest(JDBC) && !written.byTest(JDBC) && !written.byTest(JDBC_DISCOVERY)) {
+        boolean asksForDiscovery = written.byTest(JDBC) || written.byTest(JDBC_DISCOVERY);
+        if (beans.getBeanNamesForType(Database.class, true, false).length > 0
+                && !namesCluster(written, beans, environment)) {
+            renameCluster(beans, asksForDiscovery);
+            unused.add(CLUSTER_NAME);
+        } else if (written.belowTest(JDBC) && !asksForDiscovery) {
             values.put(JDBC_DISCOVERY, false);
             unused.add(JDBC_DISCOVERY);
         }
@@ -91,6 +111,32 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
                             + " configuration is ignored",
                     String.join(", ", unused));
         }
+    }
+
+    /** Not by the property, because the application may set the name in its code. */
+    private static void renameCluster(ConfigurableListableBeanFactory beans, boolean shared) {
+        RootBeanDefinition name = new RootBeanDefinition(TestClusterName.class);
+        name.getConstructorArgumentValues().addIndexedArgumentValue(0, shared);
+        name.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+        ((BeanDefinitionRegistry) beans).registerBeanDefinition("p2pTestClusterName", name);
+        beans.addBeanPostProcessor(new BeanPostProcessor() {
+            @Override
+            public Object postProcessAfterInitialization(Object bean, String beanName) {
+                return bean instanceof BarrelP2pConfig config
+                        ? beans.getBean(TestClusterName.class).applyTo(config)
+                        : bean;
+            }
+        });
+    }
+
+    private static boolean namesCluster(
+            TestPropertyOverrides written, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
+        return written.byTest(CLUSTER_NAME)
+                || SEED_PROPERTIES.stream()
+                        .map(name -> P2pProperties.PREFIX + "." + name)
+                        .anyMatch(property -> written.byTest(property) && !"".equals(environment.getProperty(property)))
+                || Stream.of(beans.getBeanNamesForType(P2pConnectionDetails.class, true, false))
+                        .anyMatch(bean -> !bean.equals("p2pConnectionDetails"));
     }
 
     private static String temporary(BeanFactory beans) {

@@ -10,7 +10,10 @@ import io.barrel.p2p.spring.boot.autoconfigure.P2pConnectionDetails;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -24,6 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.ActiveProfiles;
@@ -120,8 +124,48 @@ class TestNodeTests {
     }
 
     @Test
-    void nodeMeetsNobodyThroughTheDatabaseOfTheApplication() {
+    void nodeUsesTheDatabaseUnderANameThatOnlyItsSuccessorShares() {
+        List<String> names = new ArrayList<>();
+        Consumer<ApplicationContext> note =
+                context -> names.add(context.getBean(BarrelP2pConfig.class).clusterName());
+        in(WithDatabase.class, note.andThen(context -> in(WithOtherContext.class, note)));
         in(WithDatabase.class, context -> {
+            assertThat(new JdbcTemplate(context.getBean(DataSource.class))
+                            .queryForList("select cluster_name from p2p_node", String.class))
+                    .containsExactly(names.get(0));
+        });
+
+        assertThat(names).doesNotHaveDuplicates().doesNotContain("orders");
+    }
+
+    @Test
+    void onlyRowsOfTestsThatRanLongAgoAreDeleted() {
+        String recent = "p2p-test-" + Instant.now().getEpochSecond() + "-" + UUID.randomUUID() + "-1";
+        String old = "p2p-test-1700000000-" + UUID.randomUUID() + "-1";
+        JdbcTemplate jdbc = new JdbcTemplate();
+        in(WithDatabase.class, context -> {
+            jdbc.setDataSource(context.getBean(DataSource.class));
+            for (String name : List.of("orders", "p2p-test-1", recent, old)) {
+                jdbc.update("insert into p2p_node values (?, 'a@h', '127.0.0.1:1', 0, 0)", name);
+            }
+        });
+
+        assertThat(jdbc.queryForList("select cluster_name from p2p_node", String.class))
+                .containsExactlyInAnyOrder("orders", "p2p-test-1", recent);
+    }
+
+    @Test
+    void testThatNamesSeedNodesKeepsTheNameOfTheirCluster() {
+        in(
+                WithDatabaseAndSeed.class,
+                context -> assertThat(context.getBean(BarrelP2pConfig.class).clusterName())
+                        .isEqualTo("orders"));
+    }
+
+    @Test
+    void testThatNamesItsClusterMeetsNobodyThroughTheDatabase() {
+        in(WithClusterName.class, context -> {
+            assertThat(context.getBean(BarrelP2pConfig.class).clusterName()).isEqualTo("mine");
             assertThat(context.getBeansOfType(JdbcDiscovery.class)).hasSize(1);
             assertThat(context.getBean(BarrelP2pConfig.class).discovery())
                     .singleElement()
@@ -164,6 +208,15 @@ class TestNodeTests {
             properties = APPLICATION)
     @ActiveProfiles("database")
     static class WithDatabase {}
+
+    @TestPropertySource(properties = "barrel.p2p.contact-nodes=")
+    static class WithOtherContext extends WithDatabase {}
+
+    @TestPropertySource(properties = "barrel.p2p.contact-nodes=127.0.0.1:1")
+    static class WithDatabaseAndSeed extends WithDatabase {}
+
+    @TestPropertySource(properties = "barrel.p2p.cluster-name=mine")
+    static class WithClusterName extends WithDatabase {}
 
     static class Embedded {
 

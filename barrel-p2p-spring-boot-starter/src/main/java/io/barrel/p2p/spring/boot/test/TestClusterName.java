@@ -1,0 +1,86 @@
+package io.barrel.p2p.spring.boot.test;
+
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.spring.boot.internal.jdbc.Database;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.List;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.dao.DataAccessException;
+import org.springframework.jdbc.BadSqlGrammarException;
+
+/**
+ * The cluster name under which the node of a test uses a database that others may use too. It is unique to the JVM. A context
+ * that replaces a closed one gets the same name, and so finds its maps and reminders.
+ */
+final class TestClusterName implements DisposableBean {
+
+    private static final String PREFIX = "p2p-test-";
+    private static final String OF_JVM = PREFIX + Instant.now().getEpochSecond() + "-" + UUID.randomUUID() + "-";
+
+    /** A JVM that was killed, or had no open context at its exit, leaves rows. Later tests delete them after this time. */
+    private static final Duration RETENTION = Duration.ofDays(1);
+
+    private static final List<String> TABLES = List.of("p2p_node", "p2p_entry", "p2p_outbox", "p2p_run", "p2p_lease");
+
+    /** The numbers of the open contexts. */
+    private static final BitSet inUse = new BitSet();
+
+    private static final Logger logger = LoggerFactory.getLogger(TestClusterName.class);
+
+    private final int number;
+    private final Database database;
+
+    /** Takes a name; contexts with a {@code shared} one form a cluster. */
+    TestClusterName(boolean shared, Database database) {
+        this.database = database;
+        synchronized (inUse) {
+            this.number = shared ? 0 : inUse.nextClearBit(1);
+            inUse.set(number);
+        }
+    }
+
+    BarrelP2pConfig applyTo(BarrelP2pConfig config) {
+        return config.toBuilder().clusterName(OF_JVM + number).build();
+    }
+
+    /** Called after the node has stopped. */
+    @Override
+    public void destroy() {
+        synchronized (inUse) {
+            inUse.clear(number);
+        }
+        String expired = PREFIX + Instant.now().minus(RETENTION).getEpochSecond();
+        String generated = PREFIX + "__________-________-____-____-____-____________-%";
+        for (String table : TABLES) {
+            String select = database.sql("select distinct cluster_name from " + table + " where cluster_name like ?");
+            String delete = database.sql("delete from " + table + " where cluster_name = ?");
+            try {
+                for (String name :
+                        database.autoCommit(jdbc -> jdbc.query(select, (row, index) -> row.getString(1), generated))) {
+                    if (name.startsWith(OF_JVM) ? isJvmExiting() : name.compareTo(expired) < 0) {
+                        database.autoCommit(jdbc -> jdbc.update(delete, name));
+                    }
+                }
+            } catch (BadSqlGrammarException e) {
+                logger.atDebug().setCause(e).log("No rows to delete: the part that needs {} is off", table);
+            } catch (DataAccessException e) {
+                logger.atInfo().log("The rows of this test stay in the database for a day: {}", e.getMessage());
+                return;
+            }
+        }
+    }
+
+    private static boolean isJvmExiting() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException shutdownInProgress) {
+            return true;
+        }
+    }
+}
