@@ -174,7 +174,7 @@ final class SyncDriver {
             return;
         }
         boolean taken = result.recipient() != null;
-        if (sharedStore == null) {
+        if (sharedStore == null || sharedStore.isRefused()) {
             log.onHandedOver(result);
         } else if (sharedStore.isDrained()) {
             log.onStoredInDatabase(result, !durableStates.get().completeNames().isEmpty());

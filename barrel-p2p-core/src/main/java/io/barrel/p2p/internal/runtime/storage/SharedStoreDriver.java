@@ -207,6 +207,12 @@ public final class SharedStoreDriver {
     /** Keeps them in memory too, but their callers fail with that message. */
     public void refuseWrites(String cause) {
         writer.hold(true, new StoreException(Reason.FAILED, cause, null));
+        listener.run();
+    }
+
+    /** Whether {@link #refuseWrites} is in force. */
+    public boolean isRefused() {
+        return writer.isRefused();
     }
 
     /** Ends {@link #holdWrites} and {@link #refuseWrites}. */

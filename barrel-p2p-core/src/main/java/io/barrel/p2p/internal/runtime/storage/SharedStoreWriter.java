@@ -131,8 +131,8 @@ final class SharedStoreWriter {
         commits.schedule();
     }
 
-    boolean isHeld() {
-        return held;
+    boolean isRefused() {
+        return refusal != null;
     }
 
     /** Whether the store has all rows that were added. */

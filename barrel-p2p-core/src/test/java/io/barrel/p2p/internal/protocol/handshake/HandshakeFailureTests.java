@@ -273,6 +273,15 @@ class HandshakeFailureTests {
     }
 
     @Test
+    void unauthenticatedPeerCannotCallTheDatabaseACopy() {
+        HandshakeEnd end = HandshakeEnd.client(alice, bob.id, bob.certificate).start();
+
+        end.receive(new AuthMessage.Fail(AuthFailure.DATABASE_MISMATCH.word()));
+
+        assertThat(end.failed().reason()).isEqualTo(AuthFailure.MALFORMED_MESSAGE);
+    }
+
+    @Test
     void unknownReasonIsAnInternalErrorAndItsDetailIsPrintable() {
         HandshakeEnd end = HandshakeEnd.client(alice, bob.id, bob.certificate).start();
         end.receive(new AuthMessage.Fail("\u001b[31mno\n"));

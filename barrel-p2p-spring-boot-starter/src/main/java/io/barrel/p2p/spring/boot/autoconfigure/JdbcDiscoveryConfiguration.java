@@ -38,7 +38,7 @@ final class JdbcDiscoveryConfiguration {
 
     /**
      * Has no order, so it adds the backend to those that properties and the application's customizers have set. It reads
-     * the switch again, because Spring tests turn it off after conditions are evaluated.
+     * the switch again, because Spring tests may turn it off after conditions are evaluated.
      */
     @Bean
     BarrelP2pCustomizer p2pJdbcDiscoveryCustomizer(JdbcDiscovery table, JdbcProperties properties) {
