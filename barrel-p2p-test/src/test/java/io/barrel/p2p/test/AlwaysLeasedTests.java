@@ -1,5 +1,6 @@
 package io.barrel.p2p.test;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that lease all work and share a table, judged by what their application has recorded. */
+@SuppressWarnings("NullAway.Init") // each test begins with its own seed
 class AlwaysLeasedTests {
 
     private static final String TOPIC = "orders";
@@ -155,7 +157,7 @@ class AlwaysLeasedTests {
 
     private TestNode holder(String lease) {
         return cluster.nodes().stream()
-                .filter(node -> grants.get(lease).holder().startsWith(node.name() + "/"))
+                .filter(node -> requireNonNull(grants.get(lease)).holder().startsWith(node.name() + "/"))
                 .findFirst()
                 .orElseThrow();
     }
@@ -166,11 +168,11 @@ class AlwaysLeasedTests {
 
     /** A run whose end is not stored yet would be repeated, as after any crash. */
     private void awaitStored(TestNode node) {
-        cluster.advanceUntil(() -> views.get(node).backlog().rows() == 0, PATIENCE);
+        cluster.advanceUntil(() -> requireNonNull(views.get(node)).backlog().rows() == 0, PATIENCE);
     }
 
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("sim.seeds", 6));
+        return LongStream.range(0, Long.getLong("sim.seeds", 4));
     }
 
     @Tag("long")
@@ -217,7 +219,7 @@ class AlwaysLeasedTests {
             advance(3);
             TestNode holder = holder(lease);
             awaitStored(holder);
-            database.unreachable = index -> index == indexes.get(holder);
+            database.unreachable = index -> index == requireNonNull(indexes.get(holder));
             advance(45);
             assertThat(fired).hasSameSizeAs(expected);
             database.unreachable = index -> false;

@@ -40,7 +40,8 @@ public final class PostgresServer extends DatabaseServer {
      * @param settings such as {@code fsync=off}; the rest are PostgreSQL's defaults
      */
     public static PostgresServer start(String... settings) throws IOException {
-        Path programs = programs().orElseGet(() -> Assumptions.abort("PostgreSQL is needed: initdb and postgres"));
+        Path programs = programs()
+                .orElseGet(() -> Assumptions.abort("PostgreSQL is needed: initdb, postgres and pg_basebackup"));
         PostgresServer server = new PostgresServer(programs, List.of(settings));
         server.initialize(server.command(
                 "initdb", "--username=test", "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync"));
@@ -120,8 +121,9 @@ public final class PostgresServer extends DatabaseServer {
             places.sort(Comparator.reverseOrder());
         }
         return Stream.concat(searchPath(), places.stream())
-                .filter(place ->
-                        Files.isExecutable(place.resolve("initdb")) && Files.isExecutable(place.resolve("postgres")))
+                .filter(place -> Stream.of("initdb", "postgres", "pg_basebackup")
+                        .map(place::resolve)
+                        .allMatch(Files::isExecutable))
                 .findFirst();
     }
 
