@@ -51,7 +51,6 @@
         <spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
         <shedlock.version>7.10.0</shedlock.version>
         <db-scheduler.version>16.7.1</db-scheduler.version>
-        <jqwik.version>1.10.1</jqwik.version>
         <archunit.version>1.5.0</archunit.version>
         <asm.version>9.9.1</asm.version>
         <jazzer.version>0.30.0</jazzer.version>
@@ -219,11 +218,6 @@
                 <groupId>net.javacrumbs.shedlock</groupId>
                 <artifactId>shedlock-spring</artifactId>
                 <version>${shedlock.version}</version>
-            </dependency>
-            <dependency>
-                <groupId>net.jqwik</groupId>
-                <artifactId>jqwik</artifactId>
-                <version>${jqwik.version}</version>
             </dependency>
             <dependency>
                 <groupId>com.tngtech.archunit</groupId>
@@ -502,8 +496,7 @@
                         <groups>${tests.included}</groups>
                         <excludedGroups>${tests.excluded}</excludedGroups>
                         <forkCount>${tests.forks}</forkCount>
-                        <!-- Two JVMs cannot write one file. -->
-                        <argLine>--enable-native-access=ALL-UNNAMED -Djqwik.database=target/jqwik-database-${surefire.forkNumber} ${tests.jvm}</argLine>
+                        <argLine>--enable-native-access=ALL-UNNAMED ${tests.jvm}</argLine>
                     </configuration>
                 </plugin>
                 <plugin>

@@ -3,12 +3,11 @@ package io.barrel.p2p.discovery;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -135,7 +134,9 @@ class ContactSpecTests {
     }
 
     @Property
-    void anyTextIsReadOrRefused(@ForAll String text, @ForAll @IntRange(max = 65_535) int port) {
+    void anyTextIsReadOrRefused(Inputs inputs) {
+        String text = inputs.string();
+        int port = inputs.intBetween(0, 65_535);
         try {
             ContactSpec spec = ContactSpec.parse(text, port);
             assertThat(ContactSpec.parse(spec.toString(), 0)).isEqualTo(spec);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.protocol.handshake.Fingerprint;
 import io.barrel.p2p.internal.protocol.handshake.Pem;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.io.IOException;
@@ -19,8 +21,6 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Objects;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
@@ -170,7 +170,9 @@ class NodeCertificateTests {
     }
 
     @Property(tries = 300)
-    void damagedFilesAreRefusedAsMalformed(@ForAll byte[] noise, @ForAll int position) {
+    void damagedFilesAreRefusedAsMalformed(Inputs inputs) {
+        byte[] noise = inputs.bytes();
+        int position = inputs.nextInt();
         NodeCertificate certificate = Valid.CERTIFICATE;
         byte[] crt = damaged(certificate.certificatePem(), noise, position);
         byte[] key = damaged(certificate.privateKeyPem(), noise, position);

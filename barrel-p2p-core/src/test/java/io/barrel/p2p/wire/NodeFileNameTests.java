@@ -3,6 +3,8 @@ package io.barrel.p2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -11,41 +13,32 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.Combinators;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.From;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class NodeFileNameTests {
 
-    @Provide
-    Arbitrary<NodeId> nodes() {
-        // few letters in both cases, so that names often differ in case only
-        Arbitrary<String> part = Arbitraries.strings()
-                .withChars("aAbB_")
-                .ofMinLength(1)
-                .ofMaxLength(3)
-                .flatMap(head -> Arbitraries.of(1, 20, 60).map(head::repeat))
-                .map(text -> text.substring(0, Math.min(text.length(), 126)));
-        Arbitrary<String> tail = Arbitraries.strings().withChars("aA.-_").ofMaxLength(1);
-        return Combinators.combine(part, tail, part, tail)
-                .as((name, nameTail, host, hostTail) -> NodeId.of(name + nameTail + "@" + host + hostTail));
+    private static NodeId node(Inputs inputs) {
+        return NodeId.of(part(inputs) + "@" + part(inputs));
+    }
+
+    /** Few letters in both cases, so that names often differ in case only. */
+    private static String part(Inputs inputs) {
+        String text = inputs.string("aAbB_", 1, 3).repeat(inputs.oneOf(List.of(1, 20, 60)));
+        return text.substring(0, Math.min(text.length(), 126)) + inputs.string("aA.-_", 0, 1);
     }
 
     @Property
-    void noTwoNodesShareAFileEvenWhereCaseIsNotToldApart(@ForAll("nodes") NodeId one, @ForAll("nodes") NodeId other) {
+    void noTwoNodesShareAFileEvenWhereCaseIsNotToldApart(Inputs inputs) {
+        NodeId one = node(inputs);
+        NodeId other = node(inputs);
         String first = one.fileName().toLowerCase(Locale.ROOT);
         String second = other.fileName().toLowerCase(Locale.ROOT);
         assertThat(first.equals(second)).isEqualTo(one.equals(other));
     }
 
     @Property
-    void manyNodesHaveAsManyFiles(@ForAll @Size(max = 50) List<@From("nodes") NodeId> nodes) {
+    void manyNodesHaveAsManyFiles(Inputs inputs) {
+        List<NodeId> nodes = inputs.list(0, 50, () -> node(inputs));
         Map<String, NodeId> byFile = new HashMap<>();
         for (NodeId node : nodes) {
             NodeId other = byFile.putIfAbsent(node.fileName(), node);
@@ -54,7 +47,8 @@ class NodeFileNameTests {
     }
 
     @Property
-    void aFileNameIsShortAndStaysInItsDirectory(@ForAll("nodes") NodeId node) {
+    void aFileNameIsShortAndStaysInItsDirectory(Inputs inputs) {
+        NodeId node = node(inputs);
         assertThat(node.fileName())
                 .hasSizeLessThanOrEqualTo(200)
                 .matches("[a-z0-9_][a-z0-9_.@~-]*")

@@ -3,10 +3,8 @@ package io.barrel.p2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Chars;
-import net.jqwik.api.constraints.StringLength;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -69,13 +67,14 @@ class NodeIdTests {
     }
 
     @Property
-    void formIsTheDocumentedOne(
-            @ForAll @Chars({'a', 'Z', '0', '_', '.', '-', '@', '/'}) @StringLength(max = 6) String text) {
+    void formIsTheDocumentedOne(Inputs inputs) {
+        String text = inputs.string("aZ0_.-@/", 0, 6);
         assertThat(isName(text)).isEqualTo(text.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9_][A-Za-z0-9_.-]*"));
     }
 
     @Property
-    void anyTextIsANameOrRefusedWithAPrintableSentence(@ForAll String text) {
+    void anyTextIsANameOrRefusedWithAPrintableSentence(Inputs inputs) {
+        String text = inputs.string();
         try {
             NodeId node = NodeId.of(text);
             assertThat(node.name() + "@" + node.host()).isEqualTo(text);

@@ -3,8 +3,8 @@ package io.barrel.p2p.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +34,8 @@ class PeerAddressTests {
     }
 
     @Property
-    void anyTextIsAnAddressOrRefused(@ForAll String text) {
+    void anyTextIsAnAddressOrRefused(Inputs inputs) {
+        String text = inputs.string();
         try {
             assertThat(PeerAddress.parse(text).port()).isBetween(1, 65_535);
         } catch (MalformedInputException e) {

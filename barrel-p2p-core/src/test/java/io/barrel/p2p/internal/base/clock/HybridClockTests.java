@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,10 +16,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.LongRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class HybridClockTests {
@@ -159,8 +157,8 @@ class HybridClockTests {
     }
 
     @Property
-    void timestampsIncreaseWhateverTheWallClockAndTheOthersDo(
-            @ForAll @Size(min = 1, max = 200) List<@LongRange(min = -100_000, max = 100_000) Long> steps) {
+    void timestampsIncreaseWhateverTheWallClockAndTheOthersDo(Inputs inputs) {
+        List<Long> steps = inputs.list(1, 200, () -> inputs.longBetween(-100_000, 100_000));
         AtomicLong time = new AtomicLong(START);
         HybridClock tested = new HybridClock(time::get, SKEW);
         long previous = 0;
@@ -178,8 +176,8 @@ class HybridClockTests {
     }
 
     @Property
-    void clockNeverRunsAheadOfTheGreatestWallTimeByMoreThanTheSkew(
-            @ForAll @Size(min = 1, max = 200) List<@LongRange(min = -100_000, max = 100_000) Long> steps) {
+    void clockNeverRunsAheadOfTheGreatestWallTimeByMoreThanTheSkew(Inputs inputs) {
+        List<Long> steps = inputs.list(1, 200, () -> inputs.longBetween(-100_000, 100_000));
         AtomicLong time = new AtomicLong(START);
         HybridClock tested = new HybridClock(time::get, SKEW);
         long greatestWall = START;

@@ -3,13 +3,10 @@ package io.barrel.p2p.internal.base.clock;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.LongRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class PeerClocksTests {
@@ -98,11 +95,11 @@ class PeerClocksTests {
     }
 
     @Property
-    void everyNodeNamesTheSameWrongClock(
-            @ForAll @Size(min = 3, max = 12) List<@LongRange(min = -10_000, max = 10_000) Long> rights,
-            @ForAll @IntRange(min = 0, max = 11) int observer,
-            @ForAll @LongRange(min = 60_000, max = 100L * 365 * 86_400_000) long error,
-            @ForAll boolean behind) {
+    void everyNodeNamesTheSameWrongClock(Inputs inputs) {
+        List<Long> rights = inputs.list(3, 12, () -> inputs.longBetween(-10_000, 10_000));
+        int observer = inputs.intBetween(0, 11);
+        long error = inputs.longBetween(60_000, 100L * 365 * 86_400_000);
+        boolean behind = inputs.nextBoolean();
         int size = rights.size();
         int wrong = 0;
         int self = observer % size;

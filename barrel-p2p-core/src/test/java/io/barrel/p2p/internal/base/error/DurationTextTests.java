@@ -3,15 +3,14 @@ package io.barrel.p2p.internal.base.error;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +62,9 @@ class DurationTextTests {
     }
 
     @Property
-    void textRepresentsTheDurationExactly(@ForAll long seconds, @ForAll @IntRange(max = 999_999_999) int nanos) {
+    void textRepresentsTheDurationExactly(Inputs inputs) {
+        long seconds = inputs.nextLong();
+        int nanos = inputs.intBetween(0, 999_999_999);
         Duration duration = Duration.ofSeconds(seconds, nanos);
 
         assertThat(nanosOf(DurationText.of(duration)))

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.base.proto.SessionProto;
 import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.PeerAddress;
 import java.util.Arrays;
@@ -13,9 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class SessionCodecTests {
@@ -115,7 +114,8 @@ class SessionCodecTests {
     }
 
     @Property(tries = 500)
-    void anyBytesAreASessionOrMalformed(@ForAll @Size(max = 200) byte[] bytes) {
+    void anyBytesAreASessionOrMalformed(Inputs inputs) {
+        byte[] bytes = inputs.bytes(200);
         boolean malformed = false;
         try {
             assertThat(SessionCodec.decode(bytes).protocolMin()).isPositive();

@@ -2,12 +2,9 @@ package io.barrel.p2p.internal.base.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.LongRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,8 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemoryBudgetTests {
 
     @Property
-    void neverTakesMoreThanThereIsAndEverythingComesBack(
-            @ForAll @Size(max = 50) List<@LongRange(max = 400) Long> parts, @ForAll @IntRange(max = 900) int rest) {
+    void neverTakesMoreThanThereIsAndEverythingComesBack(Inputs inputs) {
+        List<Long> parts = inputs.list(0, 50, () -> inputs.longBetween(0, 400));
+        int rest = inputs.intBetween(0, 900);
         MemoryBudget budget = new MemoryBudget(1_000, "all is taken");
         long taken = 0;
         for (long part : parts) {

@@ -3,6 +3,8 @@ package io.barrel.p2p.internal.io.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.wire.MalformedInputException;
@@ -12,8 +14,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class TrustIndexTests {
@@ -102,12 +102,16 @@ class TrustIndexTests {
     }
 
     @Property
-    void randomBytesAreRefused(@ForAll byte[] noise) {
+    void randomBytesAreRefused(Inputs inputs) {
+        byte[] noise = inputs.bytes();
         assertThatExceptionOfType(MalformedInputException.class).isThrownBy(() -> TrustIndex.parse(noise));
     }
 
     @Property(tries = 3000)
-    void aDamagedIndexIsReadOrRefusedNeverMore(@ForAll byte[] noise, @ForAll int position, @ForAll int length) {
+    void aDamagedIndexIsReadOrRefusedNeverMore(Inputs inputs) {
+        byte[] noise = inputs.bytes();
+        int position = inputs.nextInt();
+        int length = inputs.nextInt();
         byte[] damaged = TrustIndex.encode(PINS);
         int begin = Math.floorMod(position, damaged.length);
         System.arraycopy(noise, 0, damaged, begin, Math.min(noise.length, damaged.length - begin));

@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
-import net.jqwik.api.Arbitraries;
-import net.jqwik.api.Arbitrary;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,18 +18,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkCodecTests {
 
-    @Provide
-    Arbitrary<LinkMessage> messages() {
-        return Arbitraries.oneOf(
-                Arbitraries.of(CloseReason.values()).map(LinkMessage.Goodbye::new),
-                Arbitraries.just(new LinkMessage.GoodbyeAck()),
-                Arbitraries.longs().map(LinkMessage.Confirm::new),
-                Arbitraries.longs().map(LinkMessage.Confirmed::new),
-                Arbitraries.just(new LinkMessage.Move()));
+    private static LinkMessage message(Inputs inputs) {
+        return inputs.oneOf(List.of(
+                new LinkMessage.Goodbye(inputs.oneOf(List.of(CloseReason.values()))),
+                new LinkMessage.GoodbyeAck(),
+                new LinkMessage.Confirm(inputs.nextLong()),
+                new LinkMessage.Confirmed(inputs.nextLong()),
+                new LinkMessage.Move()));
     }
 
     @Property
-    void everyMessageComesBackAsItWasAndIsSmall(@ForAll("messages") LinkMessage message) {
+    void everyMessageComesBackAsItWasAndIsSmall(Inputs inputs) {
+        LinkMessage message = message(inputs);
         ByteBuffer bytes = LinkCodec.encode(message);
 
         assertThat(bytes.remaining()).isLessThanOrEqualTo(11);
@@ -39,7 +37,8 @@ class LinkCodecTests {
     }
 
     @Property
-    void everyTruncatedMessageIsRefusedOrEmpty(@ForAll("messages") LinkMessage message) {
+    void everyTruncatedMessageIsRefusedOrEmpty(Inputs inputs) {
+        LinkMessage message = message(inputs);
         ByteBuffer bytes = LinkCodec.encode(message);
         for (int length = 1; length < bytes.limit(); length++) {
             ByteBuffer cut = bytes.duplicate().limit(length);
@@ -49,7 +48,8 @@ class LinkCodecTests {
     }
 
     @Property
-    void anyBytesAreAMessageOrUnknownOrRefusedAndStayUnread(@ForAll byte[] bytes) {
+    void anyBytesAreAMessageOrUnknownOrRefusedAndStayUnread(Inputs inputs) {
+        byte[] bytes = inputs.bytes();
         ByteBuffer payload = ByteBuffer.wrap(bytes).asReadOnlyBuffer();
         try {
             Optional<LinkMessage> message = LinkCodec.decode(payload);

@@ -2,22 +2,21 @@ package io.barrel.p2p.internal.protocol.handshake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.AuthFailure;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Random;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /** Whatever arrives, in whatever pieces. */
 class HandshakePropertyTests {
 
     @Property(tries = 100)
-    void endsAgreeHoweverTheirStreamsAreCut(@ForAll long seed, @ForAll @IntRange(min = 1, max = 200) int longest) {
-        Random random = new Random(seed);
+    void endsAgreeHoweverTheirStreamsAreCut(Inputs inputs) {
+        int longest = inputs.intBetween(1, 200);
+        Random random = new Random(inputs.nextLong());
         HandshakePair pair = HandshakePair.of(new HandshakeTestNode("a@h"), new HandshakeTestNode("b@h"))
                 .start();
         int idle = 0;
@@ -31,7 +30,9 @@ class HandshakePropertyTests {
     }
 
     @Property(tries = 500)
-    void anyBytesEndInAFailureOrInWaiting(@ForAll @Size(max = 600) byte[] bytes, @ForAll boolean client) {
+    void anyBytesEndInAFailureOrInWaiting(Inputs inputs) {
+        byte[] bytes = inputs.bytes(600);
+        boolean client = inputs.nextBoolean();
         HandshakeEnd end = client
                 ? HandshakeEnd.client(new HandshakeTestNode("a@h"), null, new byte[] {1})
                 : HandshakeEnd.server(new HandshakeTestNode("a@h"), new byte[] {1});
@@ -47,8 +48,9 @@ class HandshakePropertyTests {
     }
 
     @Property(tries = 500)
-    void anyFramedMessageEndsInAFailureOrInWaiting(
-            @ForAll @IntRange(max = 255) int type, @ForAll @Size(max = 300) byte[] content) {
+    void anyFramedMessageEndsInAFailureOrInWaiting(Inputs inputs) {
+        int type = inputs.intBetween(0, 255);
+        byte[] content = inputs.bytes(300);
         HandshakeEnd end = HandshakeEnd.server(new HandshakeTestNode("a@h"), new byte[] {1})
                 .start();
 
@@ -71,8 +73,9 @@ class HandshakePropertyTests {
     }
 
     @Property(tries = 400)
-    void mutatedTranscriptNeverThrowsAndNeverOutlivesItsEnd(
-            @ForAll long seed, @ForAll @IntRange(min = 0, max = 3) int kind) {
+    void mutatedTranscriptNeverThrowsAndNeverOutlivesItsEnd(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int kind = inputs.intBetween(0, 3);
         byte[] valid = recordedClient();
         HandshakeEnd end = serverOfTheRecording();
 
@@ -86,7 +89,8 @@ class HandshakePropertyTests {
     }
 
     @Property(tries = 300)
-    void flippedBitInWhatIsSignedOrProvedIsNeverAdmitted(@ForAll long seed) {
+    void flippedBitInWhatIsSignedOrProvedIsNeverAdmitted(Inputs inputs) {
+        long seed = inputs.nextLong();
         HandshakePair pair = HandshakePair.of(new HandshakeTestNode("a@h"), new HandshakeTestNode("b@h"))
                 .start();
         Random random = new Random(seed);

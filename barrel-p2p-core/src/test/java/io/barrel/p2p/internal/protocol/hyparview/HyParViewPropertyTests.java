@@ -8,6 +8,8 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Neighbor.Priority;
 import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.HyParViewConfig.Optimize;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.time.Duration;
@@ -19,9 +21,6 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 
 /** Whatever a machine receives, from honest or hostile peers, its invariants hold after each input. */
 class HyParViewPropertyTests {
@@ -33,8 +32,10 @@ class HyParViewPropertyTests {
             List.of(MembershipMessage.Disconnect.Reason.values());
 
     @Property(tries = 150)
-    void invariantsHoldAfterEveryInput(
-            @ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int active, @ForAll @IntRange(max = 8) int passive) {
+    void invariantsHoldAfterEveryInput(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int active = inputs.intBetween(1, 6);
+        int passive = inputs.intBetween(0, 8);
         HyParViewConfig config = new HyParViewConfig(
                 active,
                 passive,
@@ -63,7 +64,8 @@ class HyParViewPropertyTests {
     }
 
     @Property(tries = 50)
-    void sameInputsAndSameRandomNumbersGiveTheSameOutputs(@ForAll long seed) {
+    void sameInputsAndSameRandomNumbersGiveTheSameOutputs(Inputs inputs) {
+        long seed = inputs.nextLong();
         assertThat(run(seed)).isEqualTo(run(seed));
     }
 

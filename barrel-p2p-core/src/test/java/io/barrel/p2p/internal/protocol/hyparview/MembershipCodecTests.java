@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.Neighbor.Priority;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -14,8 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,8 +80,8 @@ class MembershipCodecTests {
     }
 
     @Property(tries = 2_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<MembershipMessage> all = messages().toList();
         ByteBuffer valid = MembershipCodec.encode(all.get(random.nextInt(all.size())));
         byte[] bytes = new byte[valid.remaining()];

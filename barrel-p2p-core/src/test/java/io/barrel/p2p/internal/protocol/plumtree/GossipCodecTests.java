@@ -17,6 +17,8 @@ import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.IHave;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
@@ -27,8 +29,6 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -212,7 +212,8 @@ class GossipCodecTests {
     }
 
     @Property(tries = 3_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(@ForAll long seed) {
+    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+        long seed = inputs.nextLong();
         SplittableRandom random = new SplittableRandom(seed);
         List<GossipMessage> all = messages().toList();
         ByteBuffer valid = GossipCodec.encode(new GossipFrame(seed, all.get(random.nextInt(all.size()))));
@@ -226,7 +227,8 @@ class GossipCodecTests {
     }
 
     @Property(tries = 2_000)
-    void anyBytesAreRefusedOrUnderstoodAndNothingElse(@ForAll byte[] bytes) {
+    void anyBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+        byte[] bytes = inputs.bytes();
         understandsOrRefuses(bytes);
         understandsOrRefuses(frame(bytes, 0).array());
     }

@@ -2,18 +2,18 @@ package io.barrel.p2p.internal.protocol.plumtree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class PlumtreePropertyTests {
 
     @Property(tries = 500)
-    void eachMachineDeliversEachBroadcastOnceThoughLinksFail(
-            @ForAll @IntRange(min = 5, max = 12) int size, @ForAll long seed) {
+    void eachMachineDeliversEachBroadcastOnceThoughLinksFail(Inputs inputs) {
+        int size = inputs.intBetween(5, 12);
+        long seed = inputs.nextLong();
         PlumtreeNet pump = new PlumtreeNet(size, seed);
         pump.storm(600, 20);
         for (Map<String, Integer> delivered : pump.delivered()) {
@@ -23,8 +23,9 @@ class PlumtreePropertyTests {
     }
 
     @Property(tries = 200)
-    void settledTreeCarriesABroadcastWithOnePushForEachOtherMachine(
-            @ForAll @IntRange(min = 5, max = 12) int size, @ForAll long seed) {
+    void settledTreeCarriesABroadcastWithOnePushForEachOtherMachine(Inputs inputs) {
+        int size = inputs.intBetween(5, 12);
+        long seed = inputs.nextLong();
         PlumtreeNet pump = new PlumtreeNet(size, seed);
         pump.settle();
         for (int i = 0; i < 2; i++) {
@@ -35,7 +36,9 @@ class PlumtreePropertyTests {
     }
 
     @Property(tries = 200)
-    void treeIsWholeAgainAfterAStorm(@ForAll @IntRange(min = 5, max = 12) int size, @ForAll long seed) {
+    void treeIsWholeAgainAfterAStorm(Inputs inputs) {
+        int size = inputs.intBetween(5, 12);
+        long seed = inputs.nextLong();
         PlumtreeNet pump = new PlumtreeNet(size, seed);
         pump.storm(400, 10);
         for (int i = 0; i < 3; i++) {
@@ -46,7 +49,9 @@ class PlumtreePropertyTests {
     }
 
     @Property(tries = 200)
-    void settledTreeKeepsTheOrderOfEachPublisher(@ForAll @IntRange(min = 5, max = 12) int size, @ForAll long seed) {
+    void settledTreeKeepsTheOrderOfEachPublisher(Inputs inputs) {
+        int size = inputs.intBetween(5, 12);
+        long seed = inputs.nextLong();
         PlumtreeNet pump = new PlumtreeNet(size, seed);
         for (int i = 0; i < 2; i++) {
             pump.publish(0, "settling " + i);

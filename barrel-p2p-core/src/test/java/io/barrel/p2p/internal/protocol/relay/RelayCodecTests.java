@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 class RelayCodecTests {
@@ -71,7 +70,8 @@ class RelayCodecTests {
     }
 
     @Property
-    void anyBytesAreAMessageOrRefused(@ForAll @Size(max = 300) byte[] bytes) {
+    void anyBytesAreAMessageOrRefused(Inputs inputs) {
+        byte[] bytes = inputs.bytes(300);
         try {
             RelayCodec.decode(ByteBuffer.wrap(bytes));
         } catch (MalformedInputException e) {

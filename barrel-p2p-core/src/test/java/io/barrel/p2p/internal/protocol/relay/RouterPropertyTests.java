@@ -3,14 +3,13 @@ package io.barrel.p2p.internal.protocol.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.framing.Route;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.relay.RelayConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 
 class RouterPropertyTests {
 
@@ -37,8 +36,10 @@ class RouterPropertyTests {
     }
 
     @Property
-    void everySearchEndsOnceAndEveryRouteIsAWay(
-            @ForAll long seed, @ForAll @IntRange(max = 40) int links, @ForAll @IntRange(max = 20) int paths) {
+    void everySearchEndsOnceAndEveryRouteIsAWay(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int links = inputs.intBetween(0, 40);
+        int paths = inputs.intBetween(0, 20);
         RouterNet net = network(seed, links, paths);
         NodeId target = RouterNet.node("n11");
 
@@ -58,7 +59,9 @@ class RouterPropertyTests {
     }
 
     @Property
-    void wayIsFoundIfEveryNeighbourHasOne(@ForAll long seed, @ForAll @IntRange(min = 4, max = 40) int links) {
+    void wayIsFoundIfEveryNeighbourHasOne(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int links = inputs.intBetween(4, 40);
         RouterNet net = network(seed, links, 0);
         net.link("n0", "n1");
         for (int i = 1; i < NAMES.length - 1; i++) {

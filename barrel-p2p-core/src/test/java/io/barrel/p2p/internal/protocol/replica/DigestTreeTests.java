@@ -5,6 +5,8 @@ import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,9 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class DigestTreeTests {
@@ -23,8 +22,9 @@ class DigestTreeTests {
     private static final Comparator<ReplicaEntry> PLACE = (a, b) -> a.comparePosition(b.keyHash(), b.key());
 
     @Property(tries = 60)
-    void holdsWhatAMapHolds(@ForAll long seed, @ForAll @IntRange(min = 1, max = 3_000) int keys) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void holdsWhatAMapHolds(Inputs inputs) {
+        int keys = inputs.intBetween(1, 3_000);
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         DigestTree tree = new DigestTree(ReplicaEntry::isTombstone);
         Map<ByteString, ReplicaEntry> model = new HashMap<>();
         for (int i = 0; i < 2 * keys; i++) {
@@ -43,7 +43,8 @@ class DigestTreeTests {
     }
 
     @Property(tries = 20)
-    void shrinksToNothingAgain(@ForAll long seed) {
+    void shrinksToNothingAgain(Inputs inputs) {
+        long seed = inputs.nextLong();
         List<ReplicaEntry> entries = entries(2_000);
         DigestTree tree = tree(entries);
         Collections.shuffle(entries, new Random(seed));
@@ -93,7 +94,9 @@ class DigestTreeTests {
     }
 
     @Property(tries = 50)
-    void digestIsIndependentOfInsertionOrder(@ForAll long seed, @ForAll @IntRange(max = 500) int count) {
+    void digestIsIndependentOfInsertionOrder(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int count = inputs.intBetween(0, 500);
         List<ReplicaEntry> entries = entries(count);
         long digest = tree(entries).digest(HashPrefix.ROOT, true);
         Collections.shuffle(entries, new Random(seed));

@@ -23,6 +23,8 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Push;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Range;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
@@ -33,8 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 /** A peer that has authenticated and sends arbitrary messages. */
@@ -266,7 +266,8 @@ class HostileReplicaTests {
     }
 
     @Property(tries = 200)
-    void outputsStayBoundedForAnyMessageAndTheNextSyncWorks(@ForAll long seed) {
+    void outputsStayBoundedForAnyMessageAndTheNextSyncWorks(Inputs inputs) {
+        long seed = inputs.nextLong();
         SplittableRandom random = new SplittableRandom(seed);
         ReplicaNet net = new ReplicaNet(seed);
         ReplicaNet.Node victim = net.bare("victim");

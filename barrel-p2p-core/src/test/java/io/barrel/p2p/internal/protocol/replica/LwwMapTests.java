@@ -15,6 +15,8 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaOutput.Broadcast;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput.Changed;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput.Refused;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -25,9 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class LwwMapTests {
@@ -285,8 +284,10 @@ class LwwMapTests {
     }
 
     @Property(tries = 40)
-    void nodeThatMissedARemovalDoesNotBringTheKeyBack(
-            @ForAll long seed, @ForAll boolean keep, @ForAll @IntRange(min = 1, max = 23 * 60) int minutesAway) {
+    void nodeThatMissedARemovalDoesNotBringTheKeyBack(Inputs inputs) {
+        long seed = inputs.nextLong();
+        boolean keep = inputs.nextBoolean();
+        int minutesAway = inputs.intBetween(1, 23 * 60);
         int away = keep ? minutesAway : 1 + minutesAway % 58;
         assertThat(removalSurvives(seed, keep, away)).isTrue();
     }

@@ -20,6 +20,8 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Push;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Pushed;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Range;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,8 +29,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -227,8 +227,8 @@ class ReplicaCodecTests {
     }
 
     @Property(tries = 3_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<ReplicaMessage> all = messages().toList();
         byte[] damaged =
                 damaged(ReplicaCodec.encode(new ReplicaFrame("services", all.get(random.nextInt(all.size())))), random);
@@ -242,8 +242,8 @@ class ReplicaCodecTests {
     }
 
     @Property(tries = 2_000)
-    void damagedEntriesAreRefusedOrUnderstoodAndNothingElse(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void damagedEntriesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         byte[] damaged = damaged(
                 ReplicaCodec.encodeEntries(List.of(entry("key", 1, "value"), tombstone("t", 2), entry("l", 3, ""))),
                 random);

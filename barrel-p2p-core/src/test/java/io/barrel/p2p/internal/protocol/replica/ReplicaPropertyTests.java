@@ -12,6 +12,8 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.Delta;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput.NeighborUp;
 import io.barrel.p2p.internal.protocol.replica.ReplicaNet.Node;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.replica.ReplicaConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,15 +23,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 
 /** The laws of merging, and what follows from them. */
 class ReplicaPropertyTests {
 
     @Property(tries = 300)
-    void mergeIsCommutative(@ForAll long seed) {
+    void mergeIsCommutative(Inputs inputs) {
+        long seed = inputs.nextLong();
         SplittableRandom random = new SplittableRandom(seed);
         List<ReplicaEntry> entries = entries(random, random.nextInt(60));
         Replica inOrder = holding(entries);
@@ -38,8 +38,8 @@ class ReplicaPropertyTests {
     }
 
     @Property(tries = 300)
-    void mergeIsAssociative(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void mergeIsAssociative(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         Replica a = holding(entries(random, random.nextInt(30)));
         Replica b = holding(entries(random, random.nextInt(30)));
         Replica c = holding(entries(random, random.nextInt(30)));
@@ -47,8 +47,8 @@ class ReplicaPropertyTests {
     }
 
     @Property(tries = 300)
-    void mergeIsIdempotent(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void mergeIsIdempotent(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<ReplicaEntry> entries = entries(random, random.nextInt(60));
         Replica once = holding(entries);
         assertThat(content(merged(once, once))).isEqualTo(content(once));
@@ -57,8 +57,8 @@ class ReplicaPropertyTests {
     }
 
     @Property(tries = 300)
-    void greatestEntryOfEachKeyStays(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void greatestEntryOfEachKeyStays(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<ReplicaEntry> entries = entries(random, random.nextInt(60));
         Map<String, ReplicaEntry> greatest = new HashMap<>();
         entries.forEach(
@@ -99,8 +99,10 @@ class ReplicaPropertyTests {
     }
 
     @Property(tries = 150)
-    void oneSyncRepairsEverythingAndSendsOnlyDifferences(
-            @ForAll long seed, @ForAll @IntRange(max = 3_000) int common, @ForAll @IntRange(max = 400) int changes) {
+    void oneSyncRepairsEverythingAndSendsOnlyDifferences(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int common = inputs.intBetween(0, 3_000);
+        int changes = inputs.intBetween(0, 400);
         SplittableRandom random = new SplittableRandom(seed);
         ReplicaNet net = new ReplicaNet(seed);
         Node a = net.bare("a");
@@ -149,8 +151,10 @@ class ReplicaPropertyTests {
     }
 
     @Property(tries = 60)
-    void nodesThatLoseDeltasConvergeOnTheLastWrites(
-            @ForAll long seed, @ForAll @IntRange(min = 2, max = 6) int size, @ForAll @IntRange(max = 100) int loss) {
+    void nodesThatLoseDeltasConvergeOnTheLastWrites(Inputs inputs) {
+        long seed = inputs.nextLong();
+        int size = inputs.intBetween(2, 6);
+        int loss = inputs.intBetween(0, 100);
         ReplicaNet net = new ReplicaNet(seed);
         net.loss = loss / 100.0;
         List<Node> nodes = new ArrayList<>();
@@ -185,7 +189,8 @@ class ReplicaPropertyTests {
     }
 
     @Property(tries = 40)
-    void sameSeedGivesTheSameOutputs(@ForAll long seed) {
+    void sameSeedGivesTheSameOutputs(Inputs inputs) {
+        long seed = inputs.nextLong();
         assertThat(run(seed)).isEqualTo(run(seed));
     }
 

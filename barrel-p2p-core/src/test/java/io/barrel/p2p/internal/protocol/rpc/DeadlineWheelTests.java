@@ -2,6 +2,8 @@ package io.barrel.p2p.internal.protocol.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -9,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class DeadlineWheelTests {
@@ -55,7 +55,8 @@ class DeadlineWheelTests {
 
     /** Adding, removing and letting time pass in any order: late are those whose time is up, each once, within a tick. */
     @Property(tries = 200)
-    void exactlyTheOverdueCallsExpire(@ForAll long seed) {
+    void exactlyTheOverdueCallsExpire(Inputs inputs) {
+        long seed = inputs.nextLong();
         DeadlineWheel deadlines = new DeadlineWheel();
         List<OutboundCall> late = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(seed);

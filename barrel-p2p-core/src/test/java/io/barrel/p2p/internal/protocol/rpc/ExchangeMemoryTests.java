@@ -8,6 +8,8 @@ import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeNet.Node;
 import io.barrel.p2p.internal.protocol.rpc.MessageFrame.Kind;
 import io.barrel.p2p.messaging.MessagingConfig;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,9 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What messages of others take is bounded, and comes back whatever becomes of them. */
@@ -28,7 +28,8 @@ class ExchangeMemoryTests {
     private final Node b = net.add("b", MessagingConfig.DEFAULT, new NodeMemory(0));
 
     @Property(tries = 50)
-    void allMemoryIsReleasedAfterPeersDisconnectMidway(@ForAll long seed) {
+    void allMemoryIsReleasedAfterPeersDisconnectMidway(Inputs inputs) {
+        long seed = inputs.nextLong();
         ExchangeNet storm = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);
         List<Node> nodes = List.of(
@@ -77,7 +78,8 @@ class ExchangeMemoryTests {
 
     /** The callers come back after the other side has forgotten replies, and send again what it may not have. */
     @Property(tries = 100)
-    void nothingIsHandledTwiceThoughRepliesAreForgotten(@ForAll long seed) {
+    void nothingIsHandledTwiceThoughRepliesAreForgotten(Inputs inputs) {
+        long seed = inputs.nextLong();
         ExchangeNet broken = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);
         Node from = broken.add("from");
@@ -103,7 +105,8 @@ class ExchangeMemoryTests {
     /** Six senders, each to two addresses, bring twice as much as there is memory for. */
     @Property(tries = 50)
     @Tag("long")
-    void messagesWithoutMemoryWaitInOrder(@ForAll long seed) {
+    void messagesWithoutMemoryWaitInOrder(Inputs inputs) {
+        long seed = inputs.nextLong();
         ExchangeNet crowd = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);
         Node to = crowd.add("to", MessagingConfig.DEFAULT, new NodeMemory(0));

@@ -3,14 +3,14 @@ package io.barrel.p2p.internal.protocol.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.protocol.rpc.ExchangeNet.Node;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Links come and go at any moment: each message is handled once, in order, and each call ends. Several are sent at the same moment, so that
@@ -20,7 +20,8 @@ class ExchangePropertyTests {
 
     @Property(tries = 300)
     @Tag("long")
-    void onceAndInOrderOverAnyLinks(@ForAll long seed) {
+    void onceAndInOrderOverAnyLinks(Inputs inputs) {
+        long seed = inputs.nextLong();
         ExchangeNet net = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);
         List<Node> nodes = List.of(net.add("a"), net.add("b"), net.add("c"));
@@ -77,7 +78,8 @@ class ExchangePropertyTests {
 
     /** The same with nodes that cannot be reached for a while, and short deadlines: no call hangs, none ends twice. */
     @Property(tries = 200)
-    void everyCallEndsOnce(@ForAll long seed) {
+    void everyCallEndsOnce(Inputs inputs) {
+        long seed = inputs.nextLong();
         ExchangeNet net = new ExchangeNet(seed);
         SplittableRandom random = new SplittableRandom(seed);
         List<Node> nodes = List.of(net.add("a"), net.add("b"));

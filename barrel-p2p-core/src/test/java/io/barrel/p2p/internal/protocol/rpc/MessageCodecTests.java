@@ -9,19 +9,14 @@ import io.barrel.p2p.internal.protocol.rpc.MessageFrame.Kind;
 import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingFailure;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.MalformedInputException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import net.jqwik.api.Assume;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.Size;
-import net.jqwik.api.constraints.StringLength;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,16 +149,15 @@ class MessageCodecTests {
     }
 
     @Property
-    void plainHeaderIsTheGeneratedOne(
-            @ForAll @IntRange(max = 7) int kind,
-            @ForAll boolean caller,
-            @ForAll @StringLength(max = 300) String address,
-            @ForAll int epoch,
-            @ForAll long number,
-            @ForAll long received,
-            @ForAll int timeout)
-            throws InvalidProtocolBufferException {
-        Assume.that(StandardCharsets.UTF_8.newEncoder().canEncode(address));
+    void plainHeaderIsTheGeneratedOne(Inputs inputs) throws InvalidProtocolBufferException {
+        int kind = inputs.intBetween(0, 7);
+        boolean caller = inputs.nextBoolean();
+        // UTF-8 cannot encode an unpaired surrogate.
+        String address = inputs.string(300).replaceAll("\\p{Cs}", "?");
+        int epoch = inputs.nextInt();
+        long number = inputs.nextLong();
+        long received = inputs.nextLong();
+        int timeout = inputs.nextInt();
         MessageHeader generated = MessageHeader.newBuilder()
                 .setKindValue(kind)
                 .setCaller(caller)
@@ -186,7 +180,8 @@ class MessageCodecTests {
     }
 
     @Property(tries = 2_000)
-    void anyBytesMeanWhatTheGeneratedClassReads(@ForAll @Size(max = 60) byte[] bytes) {
+    void anyBytesMeanWhatTheGeneratedClassReads(Inputs inputs) {
+        byte[] bytes = inputs.bytes(60);
         Optional<PlainHeader> plain;
         try {
             plain = PlainHeaderCodec.decode(bytes, 0, bytes.length);
@@ -252,7 +247,8 @@ class MessageCodecTests {
     }
 
     @Property(tries = 2_000)
-    void anyBytesAreAFrameOrMalformed(@ForAll byte[] bytes) {
+    void anyBytesAreAFrameOrMalformed(Inputs inputs) {
+        byte[] bytes = inputs.bytes();
         try {
             Optional<MessageFrame> frame = MessageCodec.decode(ByteBuffer.wrap(bytes));
             frame.ifPresent(decoded -> assertThat(assertRoundTrips(decoded)).isEqualTo(decoded));

@@ -8,6 +8,8 @@ import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.rpc.ExchangeNet.Node;
 import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.messaging.RemoteErrorException;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,8 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -174,7 +174,8 @@ class NestedExchangeTests {
     }
 
     @Property(tries = 100)
-    void nestedRequestsNeverDeadlock(@ForAll long seed) {
+    void nestedRequestsNeverDeadlock(Inputs inputs) {
+        long seed = inputs.nextLong();
         SplittableRandom random = new SplittableRandom(seed);
         Asking asking = new Asking(seed, 1 + random.nextInt(4));
         List<Node> nodes = asking.nodes;

@@ -3,9 +3,9 @@ package io.barrel.p2p.internal.protocol.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.protocol.stream.ModelledPath.Measurements;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -81,8 +81,8 @@ class StreamPathTests {
 
     /** Whatever the path and the sizes of writes. */
     @Property(tries = 60)
-    void streamIsNeverMuchSlowerThanThePath(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void streamIsNeverMuchSlowerThanThePath(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         double speed = Math.exp(random.nextDouble(4));
         long roundTrip = Math.round(100 * Math.exp(random.nextDouble(5)));
         ModelledPath path = new ModelledPath(

@@ -2,16 +2,16 @@ package io.barrel.p2p.internal.protocol.stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 /** What holds for a stream whatever the applications do, and however often the link is lost. */
 class StreamPropertyTests {
 
     @Property(tries = 300)
-    void bytesArriveOnceAndInOrder(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void bytesArriveOnceAndInOrder(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         StreamPair pair = new StreamPair();
         for (int i = 0; i < 200; i++) {
             step(random, pair, random.nextBoolean() ? pair.opener : pair.acceptor);

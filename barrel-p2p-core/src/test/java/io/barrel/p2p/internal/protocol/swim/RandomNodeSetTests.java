@@ -3,20 +3,20 @@ package io.barrel.p2p.internal.protocol.swim;
 import static io.barrel.p2p.internal.protocol.swim.RosterNet.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 
 /** A set from which any is taken at random. */
 class RandomNodeSetTests {
 
     @Property(tries = 200)
-    void holdsWhatASetHolds(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void holdsWhatASetHolds(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         RandomNodeSet set = new RandomNodeSet();
         Set<NodeId> model = new LinkedHashSet<>();
         for (int i = 0; i < 200; i++) {

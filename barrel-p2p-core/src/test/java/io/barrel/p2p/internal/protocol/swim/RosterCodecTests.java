@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -18,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -127,8 +127,8 @@ class RosterCodecTests {
     }
 
     @Property(tries = 2_000)
-    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(@ForAll long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
+    void damagedBytesAreRefusedOrUnderstoodAndNothingElse(Inputs inputs) {
+        SplittableRandom random = new SplittableRandom(inputs.nextLong());
         List<RosterBroadcast> all = broadcasts().toList();
         ByteBuffer valid = RosterCodec.encode(all.get(random.nextInt(all.size())));
         byte[] bytes = new byte[valid.remaining()];

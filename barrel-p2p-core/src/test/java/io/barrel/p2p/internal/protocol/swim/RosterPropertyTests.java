@@ -14,6 +14,8 @@ import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
 import io.barrel.p2p.internal.protocol.swim.RosterNet.Node;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
@@ -29,9 +31,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import net.jqwik.api.Example;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** What holds whatever is gossiped about members, by whatever path, in whatever order. */
 class RosterPropertyTests {
@@ -47,7 +47,11 @@ class RosterPropertyTests {
 
     /** Broadcasts, syncs, links, probes, pauses, departures and silence: then 90 s without faults. */
     @Property(tries = 300)
-    void eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(@ForAll long seed) {
+    void eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(Inputs inputs) {
+        eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(inputs.nextLong());
+    }
+
+    private void eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RosterNet net = new RosterNet(seed, RosterFixture.NO_PROBES);
         Node self = net.start("self");
@@ -66,7 +70,7 @@ class RosterPropertyTests {
     }
 
     /** Seeds that found a member suspected for ever, or two rosters that stayed different. */
-    @Example
+    @Test
     void seedsThatFoundSomething() {
         for (long seed : new long[] {-1660, -1029, -783, 2075, 200535, -5068030812000468708L}) {
             eventsReportIncarnationsInOrderAndEverySuspicionIsDecided(seed);
@@ -199,7 +203,11 @@ class RosterPropertyTests {
 
     /** Accusations, verdicts, objections and departures, to each of two in another order; then they sync. */
     @Property(tries = 150)
-    void sameUpdatesInAnyOrderGiveTheSameRoster(@ForAll long seed) {
+    void sameUpdatesInAnyOrderGiveTheSameRoster(Inputs inputs) {
+        sameUpdatesInAnyOrderGiveTheSameRoster(inputs.nextLong());
+    }
+
+    private void sameUpdatesInAnyOrderGiveTheSameRoster(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         RosterNet net = new RosterNet(seed, RosterFixture.NO_PROBES);
         Node one = net.start("one");

@@ -2,11 +2,10 @@ package io.barrel.p2p.internal.protocol.swim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.roster.RosterConfig;
 import java.time.Duration;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 class SuspicionTimeoutsTests {
@@ -28,10 +27,10 @@ class SuspicionTimeoutsTests {
     }
 
     @Property
-    void moreAccusersNeverMeanMoreTime(
-            @ForAll @IntRange(min = 100, max = 300_000) int longest,
-            @ForAll @IntRange(min = 100, max = 300_000) int shortest,
-            @ForAll @IntRange(min = 0, max = 20) int accusers) {
+    void moreAccusersNeverMeanMoreTime(Inputs inputs) {
+        int longest = inputs.intBetween(100, 300_000);
+        int shortest = inputs.intBetween(100, 300_000);
+        int accusers = inputs.intBetween(0, 20);
         SuspicionTimeouts timeouts =
                 new SuspicionTimeouts(config(Math.max(longest, shortest), Math.min(longest, shortest)));
 

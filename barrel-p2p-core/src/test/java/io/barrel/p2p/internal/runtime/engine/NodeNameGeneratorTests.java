@@ -3,8 +3,8 @@ package io.barrel.p2p.internal.runtime.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +36,9 @@ class NodeNameGeneratorTests {
     }
 
     @Property
-    void anyPrefixAndHostGiveAName(@ForAll String prefix, @ForAll String hostname) {
+    void anyPrefixAndHostGiveAName(Inputs inputs) {
+        String prefix = inputs.string();
+        String hostname = inputs.string();
         assertThat(NodeNameGenerator.of(prefix, FINGERPRINT, hostname).name()).endsWith("-89abcdef");
     }
 

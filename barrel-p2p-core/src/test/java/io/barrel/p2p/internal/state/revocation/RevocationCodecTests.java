@@ -14,6 +14,8 @@ import io.barrel.p2p.internal.base.proto.RevocationProto.RevocationValue;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.revocation.Revocations;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
@@ -21,8 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -146,8 +146,10 @@ class RevocationCodecTests {
     }
 
     @Property
-    void bytesFromNowhereAreAMalformedInputAndNothingElse(
-            @ForAll byte[] key, @ForAll byte[] version, @ForAll byte[] value) {
+    void bytesFromNowhereAreAMalformedInputAndNothingElse(Inputs inputs) {
+        byte[] key = inputs.bytes();
+        byte[] version = inputs.bytes();
+        byte[] value = inputs.bytes();
         ReplicaEntry entry =
                 new ReplicaEntry(ByteString.copyFrom(key), ByteString.copyFrom(version), ByteString.copyFrom(value));
         try {

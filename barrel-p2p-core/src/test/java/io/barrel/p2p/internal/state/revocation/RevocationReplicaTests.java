@@ -23,6 +23,8 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
@@ -30,8 +32,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class RevocationReplicaTests {
@@ -207,7 +207,8 @@ class RevocationReplicaTests {
 
     /** Of each issuer and node the latest stays, in whatever order and however often they come. */
     @Property(tries = 50)
-    void anyOrderLeadsToTheSameRegistry(@ForAll long seed) {
+    void anyOrderLeadsToTheSameRegistry(Inputs inputs) {
+        long seed = inputs.nextLong();
         List<ReplicaEntry> entries = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             NodeId node = NodeId.of("n" + i % 3 + "@b");

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.property.Inputs;
+import io.barrel.p2p.property.Property;
 import io.barrel.p2p.service.ServiceRegistry;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +81,10 @@ class ServiceCodecTests {
     }
 
     @Property(tries = 1_000)
-    void anyBytesAreAServiceOrMalformed(@ForAll byte[] key, @ForAll byte[] version, @ForAll byte[] value) {
+    void anyBytesAreAServiceOrMalformed(Inputs inputs) {
+        byte[] key = inputs.bytes();
+        byte[] version = inputs.bytes();
+        byte[] value = inputs.bytes();
         try {
             ServiceEntry entry = ServiceEntries.decode(new ReplicaEntry(
                     ByteString.copyFrom(key), ByteString.copyFrom(version), ByteString.copyFrom(value)));

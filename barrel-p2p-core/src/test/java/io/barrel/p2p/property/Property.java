@@ -1,0 +1,21 @@
+package io.barrel.p2p.property;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * A test that must pass for any {@link Inputs}, its only parameter. Each try has a new random seed, and all tries share the
+ * test instance. A failure names its seed, and {@code -Dproperty.seed} repeats that one try.
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Test
+@ExtendWith(PropertyExtension.class)
+public @interface Property {
+
+    int tries() default 1_000;
+}
