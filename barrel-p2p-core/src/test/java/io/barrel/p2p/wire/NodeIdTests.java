@@ -79,7 +79,10 @@ class NodeIdTests {
             NodeId node = NodeId.of(text);
             assertThat(node.name() + "@" + node.host()).isEqualTo(text);
         } catch (MalformedInputException e) {
-            assertThat(e.getMessage()).hasSizeLessThan(300).doesNotContainPattern("\\p{Cntrl}");
+            assertThat(e.getMessage()).doesNotContainPattern("\\p{Cntrl}");
+            // The text is cut before it is escaped, so an escape counts as one character.
+            assertThat(String.valueOf(e.getMessage()).replaceAll("\\\\(u\\p{XDigit}{4}|.)", "?"))
+                    .hasSizeLessThan(300);
         }
     }
 }
