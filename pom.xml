@@ -418,6 +418,20 @@
                                 </oldVersion>
                             </configuration>
                         </execution>
+                        <execution>
+                            <id>api-of-1538250</id>
+                            <phase>package</phase>
+                            <goals>
+                                <goal>cmp</goal>
+                            </goals>
+                            <configuration>
+                                <oldVersion>
+                                    <file>
+                                        <path>${maven.multiModuleProjectDirectory}/src/released/1538250/api/${project.artifactId}.jar</path>
+                                    </file>
+                                </oldVersion>
+                            </configuration>
+                        </execution>
                     </executions>
                     <configuration>
                         <newVersion>

@@ -1,6 +1,8 @@
 package io.barrel.p2p;
 
 import static io.barrel.p2p.AcknowledgedWrites.keys;
+import static io.barrel.p2p.Release.V_1538250;
+import static io.barrel.p2p.Release.V_E3651F1;
 import static io.barrel.p2p.StateNode.REMINDERS;
 import static io.barrel.p2p.WriteLoad.MAP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,7 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -24,11 +29,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Maps and reminders on nodes of e3651f1 and of today, over QUIC on loopback, judged by what was acknowledged. */
+/** Maps and reminders on nodes of a release and of today, over QUIC on loopback, judged by what was acknowledged. */
 @Tag("long")
 class MixedClusterTests {
 
@@ -49,8 +56,7 @@ class MixedClusterTests {
 
     private static final List<String> TABLES = List.of(MAP, REMINDERS);
 
-    @SuppressWarnings("NullAway.Init")
-    private static ReleasedCore released;
+    private static final Map<Release, ReleasedCore> CORES = new EnumMap<>(Release.class);
 
     @TempDir
     Path base;
@@ -63,13 +69,17 @@ class MixedClusterTests {
     private final LogCapture log = new LogCapture("io.barrel.p2p");
 
     @BeforeAll
-    static void loadRelease(@TempDir Path directory) throws IOException {
-        released = new ReleasedCore(directory);
+    static void loadReleases(@TempDir Path directory) throws IOException {
+        for (Release release : List.of(V_E3651F1, V_1538250)) {
+            CORES.put(release, new ReleasedCore(release, directory));
+        }
     }
 
     @AfterAll
-    static void unloadRelease() throws IOException {
-        released.close();
+    static void unloadReleases() throws IOException {
+        for (ReleasedCore core : CORES.values()) {
+            core.close();
+        }
     }
 
     @AfterEach
@@ -78,10 +88,12 @@ class MixedClusterTests {
         running.forEach(StateNode::stop);
     }
 
-    @ParameterizedTest(name = "volumes: {0}")
-    @ValueSource(booleans = {true, false})
-    void rollingUpgradeUnderWritesLosesNothing(boolean volumes) throws InterruptedException, ExecutionException {
-        List<StateNode> old = Stream.of("a", "b", "c").map(this::startOld).toList();
+    @ParameterizedTest(name = "from {0}, volumes: {1}")
+    @CsvSource({"V_E3651F1, true", "V_E3651F1, false", "V_1538250, true", "V_1538250, false"})
+    void rollingUpgradeUnderWritesLosesNothing(Release release, boolean volumes)
+            throws InterruptedException, ExecutionException {
+        List<StateNode> old =
+                Stream.of("a", "b", "c").map(name -> startOld(release, name)).toList();
         awaitReady();
         TABLES.forEach(table -> writes.put(old.get(0), table, keys("key", 1_000), "before"));
         awaitAcknowledged();
@@ -108,12 +120,13 @@ class MixedClusterTests {
         assertNoWarnings();
     }
 
-    @Test
-    void newNodeHandsOverToAnOldOneThatHasJustJoined() {
+    @ParameterizedTest
+    @EnumSource(from = "V_E3651F1")
+    void newNodeHandsOverToAnOldOneThatHasJustJoined(Release release) {
         StateNode leaving = startNew("leaving");
         writes.put(leaving, MAP, keys("key", 10_000), "value");
         writes.put(leaving, REMINDERS, keys("key", 3_000), "payload");
-        StateNode old = startOld("old");
+        StateNode old = startOld(release, "old");
         await().atMost(AWAIT_TIMEOUT).pollInterval(Duration.ofMillis(5)).until(old::isReady);
 
         stop(leaving);
@@ -121,7 +134,7 @@ class MixedClusterTests {
         awaitAcknowledged();
         assertNoWarnings();
         stop(old);
-        startOld("old");
+        startOld(release, "old");
         awaitAcknowledged();
     }
 
@@ -133,12 +146,12 @@ class MixedClusterTests {
     @ValueSource(booleans = {true, false})
     void entriesThatOldNodesEraseAreRestoredFromANewOne(boolean meanwhile) {
         // A node of e3651f1 looks for removals to forget once a minute, so the timers of this one run faster.
-        StateNode stranger = released.start("stranger", base.resolve("stranger"), List.of(), clock, 60);
+        StateNode stranger = core(V_E3651F1).start("stranger", base.resolve("stranger"), List.of(), clock, 60);
         try {
             // Its past begins with its first write.
             AcknowledgedWrites.awaitEach(TABLES, table -> stranger.put(table, "own", "value"));
-            StateNode first = startOld("a");
-            startOld("b");
+            StateNode first = startOld(V_E3651F1, "a");
+            startOld(V_E3651F1, "b");
             startNew("new");
             awaitReady();
             TABLES.forEach(table -> writes.put(first, table, keys("key", 100), "value"));
@@ -149,12 +162,12 @@ class MixedClusterTests {
             stranger.stop();
         }
 
-        List<StateNode> old = List.of(startOld("a"), startOld("b"));
+        List<StateNode> old = List.of(startOld(V_E3651F1, "a"), startOld(V_E3651F1, "b"));
         if (meanwhile) {
             startNew("new");
         }
         awaitReady();
-        startOld("stranger");
+        startOld(V_E3651F1, "stranger");
         if (!meanwhile) {
             await().atMost(AWAIT_TIMEOUT)
                     .untilAsserted(() -> assertThat(old)
@@ -183,7 +196,7 @@ class MixedClusterTests {
     @Test
     void oldRemovalsTakeEffectOnAnOldNodeAndTheClusterGoesQuiet() {
         StateNode before = startNew("new");
-        StateNode stale = startOld("stale");
+        StateNode stale = startOld(V_E3651F1, "stale");
         awaitReady();
         List<String> removed = keys("removed", 50);
         for (String table : List.of(MAP, REMINDERS, "cleared")) {
@@ -203,14 +216,14 @@ class MixedClusterTests {
         StateNode today = startNew("new");
         // Acknowledged once it has restored its entries. Until then it answers no peer.
         writes.put(today, MAP, List.of("kept0"), "again");
-        StateNode empty = startOld("empty");
+        StateNode empty = startOld(V_E3651F1, "empty");
         awaitAcknowledged();
         awaitQuiet(today);
         assertThat(today.entriesOnDisk()).isGreaterThan(TOMBSTONES + TOMBSTONES / 25);
         assertThat(empty.entriesOnDisk()).isEqualTo(100);
         assertThat(today.bytesTransferred()).isLessThan(200_000);
 
-        StateNode returned = startOld("stale");
+        StateNode returned = startOld(V_E3651F1, "stale");
         awaitReady();
         awaitAcknowledgedForThreePeriods();
         assertThat(returned.entriesOnDisk()).as("the 300 keys that it had").isLessThanOrEqualTo(300);
@@ -246,9 +259,10 @@ class MixedClusterTests {
                         bytes -> bytes < limit);
     }
 
-    @Test
-    void upgradeIsTakenBackAndDoneAgain() {
-        StateNode stale = startOld("stale");
+    @ParameterizedTest
+    @EnumSource(from = "V_E3651F1")
+    void upgradeIsTakenBackAndDoneAgain(Release release) {
+        StateNode stale = startOld(release, "stale");
         StateNode first = startNew("node");
         awaitReady();
         TABLES.forEach(table -> writes.put(first, table, keys("key", 100), "value"));
@@ -268,7 +282,7 @@ class MixedClusterTests {
         List<Instant> runs = await().atMost(AWAIT_TIMEOUT).until(today::jobRuns, times -> !times.isEmpty());
         stop(today);
 
-        StateNode old = startOld("node");
+        StateNode old = startOld(release, "node");
         awaitAcknowledged();
         await().atMost(AWAIT_TIMEOUT).until(() -> old.jobRuns().containsAll(runs));
         for (String table : TABLES) {
@@ -284,15 +298,19 @@ class MixedClusterTests {
         awaitAcknowledged();
         await().atMost(AWAIT_TIMEOUT).until(() -> again.jobRuns().containsAll(runs));
         // It still has the entries that only the archived tombstones remove.
-        startOld("stale");
+        startOld(release, "stale");
         awaitReady();
         awaitAcknowledged();
         assertNoWarnings();
     }
 
-    /** Starts a node of e3651f1, which joins the node that started last, if one runs. A name keeps its directory. */
-    private StateNode startOld(String name) {
-        return add(released.start(name, base.resolve(name), contacts(), clock, 1));
+    private static ReleasedCore core(Release release) {
+        return Objects.requireNonNull(CORES.get(release));
+    }
+
+    /** Starts a node of a release, which joins the node that started last, if one runs. A name keeps its directory. */
+    private StateNode startOld(Release release, String name) {
+        return add(core(release).start(name, base.resolve(name), contacts(), clock, 1));
     }
 
     private StateNode startNew(String name) {

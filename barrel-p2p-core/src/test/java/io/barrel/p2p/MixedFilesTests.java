@@ -27,7 +27,7 @@ class MixedFilesTests {
     @Test
     @SuppressWarnings("unchecked")
     void filesAndFailuresPassInBothDirections() throws IOException {
-        try (ReleasedCore released = new ReleasedCore(base.resolve("core"))) {
+        try (ReleasedCore released = new ReleasedCore(Release.V_E3651F1, base.resolve("core"))) {
             Object program = released.create(FilesProgram.class, "old", base.resolve("old"), List.of());
             StateNode old = ((Supplier<StateNode>) program).get();
             try {

@@ -41,7 +41,7 @@ class MixedJobsTests {
     @Test
     @SuppressWarnings("unchecked")
     void definitionsAttemptsAndPausesHoldAsFarAsTheNewNodeCanSeeToIt(@TempDir Path base) throws IOException {
-        try (ReleasedCore released = new ReleasedCore(base.resolve("core"))) {
+        try (ReleasedCore released = new ReleasedCore(Release.V_E3651F1, base.resolve("core"))) {
             Object program = released.create(JobsProgram.class, "old", base.resolve("old"));
             StateNode old = ((Supplier<StateNode>) program).get();
             BiConsumer<String, Consumer<String>> oldHas = (BiConsumer<String, Consumer<String>>) program;

@@ -13,7 +13,8 @@ import java.util.zip.ZipInputStream;
 /** A release that the build is tested against, with its core and the data directories that it wrote. */
 enum Release {
     V_99BA390("99ba390"),
-    V_E3651F1("e3651f1");
+    V_E3651F1("e3651f1"),
+    V_1538250("1538250");
 
     private final String id;
 
@@ -33,7 +34,7 @@ enum Release {
         return core;
     }
 
-    /** Unpacks {@code n1/data}, {@code n2/data} and {@code n3/data} into a directory. */
+    /** Unpacks {@code n1/data}, {@code n2/data} and {@code n3/data} into a directory, and its backup and exports if it has any. */
     void unpackData(Path directory) throws IOException {
         try (InputStream file = Release.class.getResourceAsStream("/released/data-" + id + ".zip");
                 ZipInputStream zip = new ZipInputStream(Objects.requireNonNull(file))) {

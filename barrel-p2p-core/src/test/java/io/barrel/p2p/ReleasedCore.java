@@ -16,14 +16,14 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** Runs nodes of e3651f1 in this JVM. They share its libraries and its log, and no class of today's core. */
+/** Runs nodes of a release in this JVM. They share its libraries and its log, and no class of today's core. */
 final class ReleasedCore extends URLClassLoader {
 
     private static final String RELEASED = "io/barrel/p2p/";
     private static final String INTERNAL = RELEASED + "internal/";
 
-    /** The internals that {@link TimeLapseRuntime} uses, and their names in the release. */
-    private static final Remapper RELEASED_NAMES = new SimpleRemapper(
+    /** The internals that {@link TimeLapseRuntime} uses, and their names in e3651f1. */
+    private static final Remapper E3651F1_NAMES = new SimpleRemapper(
             Opcodes.ASM9,
             Map.of(
                     INTERNAL + "runtime/QuicRuntime", RELEASED + "QuicRuntime",
@@ -38,14 +38,18 @@ final class ReleasedCore extends URLClassLoader {
                     INTERNAL + "io/link/Transport", RELEASED + "transport/Transport",
                     INTERNAL + "io/link/TransportConfig", RELEASED + "transport/TransportConfig"));
 
+    private final Release release;
+
     /** Unpacks the core into a directory. */
-    ReleasedCore(Path directory) throws IOException {
+    ReleasedCore(Release release, Path directory) throws IOException {
         super(
+                release.name(),
                 new URL[] {
-                    Release.V_E3651F1.unpackCore(directory).toUri().toURL(),
+                    release.unpackCore(directory).toUri().toURL(),
                     StateNodeProgram.class.getProtectionDomain().getCodeSource().getLocation()
                 },
                 StateNode.class.getClassLoader());
+        this.release = release;
     }
 
     StateNode start(String name, Path directory, List<String> contacts, Clock clock, int speed) {
@@ -76,12 +80,14 @@ final class ReleasedCore extends URLClassLoader {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-        if (!name.startsWith(TimeLapseRuntime.class.getName()) && !name.startsWith(StateNodeProgram.class.getName())) {
+        boolean usesInternals =
+                name.startsWith(TimeLapseRuntime.class.getName()) || name.startsWith(StateNodeProgram.class.getName());
+        if (release != Release.V_E3651F1 || !usesInternals) {
             return super.findClass(name);
         }
         try (InputStream compiled = getResourceAsStream(name.replace('.', '/') + ".class")) {
             ClassWriter writer = new ClassWriter(0);
-            new ClassReader(compiled).accept(new ClassRemapper(writer, RELEASED_NAMES), 0);
+            new ClassReader(compiled).accept(new ClassRemapper(writer, E3651F1_NAMES), 0);
             byte[] remapped = writer.toByteArray();
             return defineClass(name, remapped, 0, remapped.length);
         } catch (IOException e) {

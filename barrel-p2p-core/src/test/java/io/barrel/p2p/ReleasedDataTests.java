@@ -3,6 +3,8 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.backup.ExportOptions;
+import io.barrel.p2p.backup.ImportMode;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.event.AuthenticationFailed;
 import io.barrel.p2p.event.P2pEvent;
@@ -21,9 +23,14 @@ import io.barrel.p2p.security.Cookie;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,9 +45,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Data directories that three nodes of each release wrote. */
+/** Data directories that three nodes of each release wrote, and their backups and exports. */
 @Tag("long")
 class ReleasedDataTests {
 
@@ -49,6 +57,8 @@ class ReleasedDataTests {
     private static final NodeId N1 = NodeId.of("n1@released");
     private static final NodeId N2 = NodeId.of("n2@released");
     private static final NodeId N3 = NodeId.of("n3@released");
+
+    private static final Instant BOB_IS_DUE = Instant.parse("2036-06-15T12:30:00.250Z");
 
     @TempDir
     Path base;
@@ -145,8 +155,6 @@ class ReleasedDataTests {
         /** Within the 7 days for which a job that no node has is kept. */
         private static final Instant NEXT_DAY = Instant.parse("2026-12-27T00:00:00Z");
 
-        private static final Instant BOB_IS_DUE = Instant.parse("2036-06-15T12:30:00.250Z");
-
         @BeforeEach
         void unpack() throws IOException {
             Release.V_E3651F1.unpackData(base);
@@ -158,12 +166,7 @@ class ReleasedDataTests {
             NodeId self = NodeId.of(name);
             BarrelP2p node = start(self, new SkippingClock(NEXT_DAY));
 
-            assertThat(node.node().orElseThrow().fingerprint()).isEqualTo(KEYS.get(self));
-            assertThat(pins(node))
-                    .containsExactlyInAnyOrderElementsOf(KEYS.keySet().stream()
-                            .filter(peer -> !peer.equals(self))
-                            .map(peer -> peer + " " + KEYS.get(peer) + " TOFU")
-                            .toList());
+            assertKeyAndPins(node, self, KEYS);
             await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
                 assertMaps(node);
                 assertRemindersAndJob(node);
@@ -174,31 +177,13 @@ class ReleasedDataTests {
 
         private static void assertMaps(BarrelP2p node) {
             assertThat(node.maps().maps()).extracting(MapStatus::name).containsExactly("flags", "prices");
-            assertThat(node.maps().maps()).extracting(MapStatus::hidden).containsOnly(0);
-            assertThat(snapshot(node, "flags")).isEqualTo(Map.of("beta", "true", "größe", "groß ✓"));
-            assertThat(snapshot(node, "prices")).isEqualTo(Map.of("tea", "120", "empty", "", "offer", "99"));
+            assertFlagsAndPrices(node);
         }
 
         private static void assertRemindersAndJob(BarrelP2p node) {
             assertThat(node.reminders().topics()).containsExactlyInAnyOrder("renewals", "trial-ends");
-            assertThat(node.reminders().list("trial-ends"))
-                    .map(ReleasedDataTests::describe)
-                    .containsExactly(
-                            "ada 2036-01-01T00:00:00Z once 676f6c64 -", "bob " + BOB_IS_DUE + " once 00ff7f80 -");
-            assertThat(node.reminders().list("renewals"))
-                    .map(ReleasedDataTests::describe)
-                    .containsExactly(
-                            "lease 2036-02-14T00:00:00Z every:PT82800H 68616c6c 2026-12-26T05:34:47.061Z n3@released 1 ok");
-            assertThat(node.schedules().jobs()).singleElement().satisfies(job -> {
-                assertThat(job.name()).isEqualTo("report");
-                assertThat(job.recurrence()).isEqualTo("every:PT5S");
-                assertThat(job.lastRuns())
-                        .map(ReleasedDataTests::describeRun)
-                        .containsExactly(
-                                "2026-12-26T05:34:55Z n1@released 2 ok",
-                                "2026-12-26T05:34:55Z n1@released 1 java.lang.IllegalStateException: no paper",
-                                "2026-12-26T05:34:50Z n1@released 1 ok");
-            });
+            assertTrialsAndRenewal(node, "2026-12-26T05:34:47.061Z n3@released 1 ok");
+            assertReport(node, "2026-12-26T05:34:50Z", "2026-12-26T05:34:55Z");
         }
 
         @ParameterizedTest
@@ -260,19 +245,172 @@ class ReleasedDataTests {
                             && node.reminders().status("trial-ends").waiting() == 0);
             assertThat(fired).containsExactly(Instant.parse("2036-01-01T00:00:00Z"));
         }
+    }
 
-        private BarrelP2p start(NodeId name, SkippingClock clock) {
-            return launch(
-                    name,
-                    new TimeLapseRuntime(clock, 1),
-                    BarrelP2pConfig.builder()
-                            .with(ClaimConfig.builder()
-                                    .arrivalTimeout(Duration.ofSeconds(1))
-                                    .build())
-                            .auth(AuthConfig.builder()
-                                    .cookie(Cookie.of("released"))
-                                    .build()));
+    /** The nodes stopped on 2026-12-28 at 07:55 UTC. The backup and the exports are of the first. */
+    @Nested
+    class Of1538250 {
+
+        private static final Map<NodeId, String> KEYS = Map.of(
+                N1, "5a5c33d5c85cf8799abe3cc862e80f061c347e79b66a6657acd606f342e5296e",
+                N2, "7eb5de18beeab3922f559050db2c2373fb741d8be7c857e8edbea70a880d45ff",
+                N3, "80d64d561c0e6061e5aabf7edd0cc5cc82bb2ad5b5d6f1be78560b85abb5299b");
+
+        /** The job is kept for 7 days, and the tombstones for 10. */
+        private final SkippingClock nextDay = new SkippingClock(Instant.parse("2026-12-29T00:00:00Z"));
+
+        @BeforeEach
+        void unpack() throws IOException {
+            Release.V_1538250.unpackData(base);
         }
+
+        @ParameterizedTest
+        @ValueSource(strings = {"n1@released", "n2@released", "n3@released"})
+        void eachDirectoryAloneHasEverything(String name) {
+            assertStartsWithEverything(NodeId.of(name));
+        }
+
+        @Test
+        void backupReplacesTheStore() throws IOException {
+            Files.move(
+                    base.resolve("backup.db"),
+                    base.resolve("n1/data/store/coordination.db"),
+                    StandardCopyOption.REPLACE_EXISTING);
+
+            assertStartsWithEverything(N1);
+        }
+
+        @ParameterizedTest
+        @CsvSource({
+            "export.jsonl, export.jsonl",
+            "export-removals.jsonl, export-removals.jsonl",
+            "backup.db, export.jsonl"
+        })
+        void newNodeImports(String file, String expectedExport) throws IOException {
+            Path store = Files.createDirectories(
+                    base.resolve("new/data/store"),
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.copy(base.resolve(file), store.resolve(file));
+            BarrelP2p node = startSynchronized(NodeId.of("new@released"));
+
+            assertThat(node.backups().importFile(file, ImportMode.KEEP_VERSIONS).refusals())
+                    .isEmpty();
+
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
+                assertMaps(node);
+                assertReminders(node, "-");
+                assertExports(node, expectedExport);
+            });
+        }
+
+        private void assertStartsWithEverything(NodeId self) {
+            BarrelP2p node = startSynchronized(self);
+
+            assertKeyAndPins(node, self, KEYS);
+            await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> {
+                assertMaps(node);
+                assertReminders(node, "2026-12-28T07:55:29.216Z n3@released 1 ok");
+                assertJob(node);
+                assertExports(node, "export-removals.jsonl");
+            });
+            assertThat(node.store().damaged()).isEmpty();
+            assertThat(node.store().problem()).isEmpty();
+        }
+
+        private static void assertMaps(BarrelP2p node) {
+            assertThat(node.maps().maps())
+                    .extracting(MapStatus::name)
+                    .containsExactly("flags", "photos", "prices", "stock");
+            assertFlagsAndPrices(node);
+            assertThat(snapshot(node, "stock")).isEqualTo(Map.of("after", "two\r\nlines \"\\ 9007199254740993"));
+            assertThat(node.maps()
+                            .map("photos", MapFormat.TEXT, MapFormat.BYTES)
+                            .get("7"))
+                    .map(HexFormat.of()::formatHex)
+                    .hasValue("ffd800e0");
+        }
+
+        private static void assertReminders(BarrelP2p node, String lastRenewal) {
+            assertThat(node.reminders().topics()).containsExactlyInAnyOrder("mails", "renewals", "trial-ends");
+            assertTrialsAndRenewal(node, lastRenewal);
+            assertThat(node.reminders().list("mails")).singleElement().satisfies(mail -> {
+                assertThat(mail.name()).isEqualTo("bounced");
+                assertThat(mail.isFailed()).isTrue();
+                assertThat(mail.lastRun().flatMap(JobRun::error))
+                        .hasValue("java.lang.IllegalStateException: no such mailbox");
+            });
+        }
+
+        private static void assertJob(BarrelP2p node) {
+            assertReport(node, "2026-12-28T07:55:35Z", "2026-12-28T07:55:40Z");
+            assertThat(node.schedules().jobs().get(0).pausedSince())
+                    .hasValue(Instant.parse("2026-12-28T07:55:41.115Z"));
+        }
+
+        /** Only an export shows versions, tombstones, expiry times and the options of reminders. */
+        private void assertExports(BarrelP2p node, String file) throws IOException {
+            ByteArrayOutputStream export = new ByteArrayOutputStream();
+            node.backups().export(ExportOptions.builder().removals(true).build(), export);
+            // The later clear() of its map supersedes the tombstone of this key.
+            List<String> expected = Files.readAllLines(base.resolve(file)).stream()
+                    .filter(line -> !line.contains("\"key\":\"before\""))
+                    .toList();
+            assertThat(export.toString(StandardCharsets.UTF_8).lines()).containsExactlyInAnyOrderElementsOf(expected);
+        }
+
+        private BarrelP2p startSynchronized(NodeId name) {
+            BarrelP2p node = start(name, nextDay);
+            assertThat(node.synchronization().whenSynchronized()).succeedsWithin(AWAIT_TIMEOUT);
+            return node;
+        }
+    }
+
+    private static void assertKeyAndPins(BarrelP2p node, NodeId self, Map<NodeId, String> keys) {
+        assertThat(node.node().orElseThrow().fingerprint()).isEqualTo(keys.get(self));
+        assertThat(pins(node))
+                .containsExactlyInAnyOrderElementsOf(keys.keySet().stream()
+                        .filter(peer -> !peer.equals(self))
+                        .map(peer -> peer + " " + keys.get(peer) + " TOFU")
+                        .toList());
+    }
+
+    private static void assertFlagsAndPrices(BarrelP2p node) {
+        assertThat(node.maps().maps()).extracting(MapStatus::hidden).containsOnly(0);
+        assertThat(snapshot(node, "flags")).isEqualTo(Map.of("beta", "true", "größe", "groß ✓"));
+        assertThat(snapshot(node, "prices")).isEqualTo(Map.of("tea", "120", "empty", "", "offer", "99"));
+    }
+
+    private static void assertTrialsAndRenewal(BarrelP2p node, String lastRenewal) {
+        assertThat(node.reminders().list("trial-ends"))
+                .map(ReleasedDataTests::describe)
+                .containsExactly("ada 2036-01-01T00:00:00Z once 676f6c64 -", "bob " + BOB_IS_DUE + " once 00ff7f80 -");
+        assertThat(node.reminders().list("renewals"))
+                .map(ReleasedDataTests::describe)
+                .containsExactly("lease 2036-02-14T00:00:00Z every:PT82800H 68616c6c " + lastRenewal);
+    }
+
+    private static void assertReport(BarrelP2p node, String firstTick, String secondTick) {
+        assertThat(node.schedules().jobs()).singleElement().satisfies(job -> {
+            assertThat(job.name()).isEqualTo("report");
+            assertThat(job.recurrence()).isEqualTo("every:PT5S");
+            assertThat(job.lastRuns())
+                    .map(ReleasedDataTests::describeRun)
+                    .containsExactly(
+                            secondTick + " n1@released 2 ok",
+                            secondTick + " n1@released 1 java.lang.IllegalStateException: no paper",
+                            firstTick + " n1@released 1 ok");
+        });
+    }
+
+    private BarrelP2p start(NodeId name, SkippingClock clock) {
+        return launch(
+                name,
+                new TimeLapseRuntime(clock, 1),
+                BarrelP2pConfig.builder()
+                        .with(ClaimConfig.builder()
+                                .arrivalTimeout(Duration.ofSeconds(1))
+                                .build())
+                        .auth(AuthConfig.builder().cookie(Cookie.of("released")).build()));
     }
 
     private BarrelP2p launch(NodeId name, NodeRuntime runtime, BarrelP2pConfig.Builder config) {

@@ -37,7 +37,7 @@ class ScopeUpgradeTests {
 
     @Test
     void applicationKeepsOneLeaderAndRunsNoTickTwiceThereAndBack() throws IOException {
-        try (ReleasedCore released = new ReleasedCore(base.resolve("core"))) {
+        try (ReleasedCore released = new ReleasedCore(Release.V_E3651F1, base.resolve("core"))) {
             Object old = startOld(released, "orders@a", orders);
             awaitWork(List.of(old), orders);
 
@@ -58,7 +58,7 @@ class ScopeUpgradeTests {
 
     @Test
     void applicationWithAScopeIsApartFromAnotherOfTheRelease() throws IOException {
-        try (ReleasedCore released = new ReleasedCore(base.resolve("core"))) {
+        try (ReleasedCore released = new ReleasedCore(Release.V_E3651F1, base.resolve("core"))) {
             Object old = startOld(released, "billing@a", billing);
             awaitWork(List.of(old), billing);
 

@@ -18,10 +18,10 @@ public interface StateNode {
 
     String contact();
 
-    /** Whether it runs the core of a release. */
-    boolean isReleased();
+    /** That release has no synchronization state. */
+    boolean runsE3651f1();
 
-    /** Whether it has joined, and is synchronized if it runs today's core. */
+    /** Whether it has joined, and is synchronized unless it runs e3651f1. */
     boolean isReady();
 
     /** Writes a key, or schedules a reminder. */

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** Loaded once with today's core and once with that of e3651f1, so it calls only what both have, but in {@link #isReady}. */
+/** Loaded with today's core and with those since e3651f1, so it calls only what all have, but in {@link #isReady}. */
 final class StateNodeProgram implements StateNode {
 
     static final int ANTI_ENTROPY_SECONDS = 1;
@@ -72,15 +72,15 @@ final class StateNodeProgram implements StateNode {
     }
 
     @Override
-    public boolean isReleased() {
-        return getClass().getClassLoader() != StateNode.class.getClassLoader();
+    public boolean runsE3651f1() {
+        return Release.V_E3651F1.name().equals(getClass().getClassLoader().getName());
     }
 
     @Override
     public boolean isReady() {
         return !node.membership().views().active().isEmpty()
                 && node.roster().count(MemberStatus.ALIVE) > 1
-                && (isReleased() || node.synchronization().status().isSynchronized());
+                && (runsE3651f1() || node.synchronization().status().isSynchronized());
     }
 
     @Override

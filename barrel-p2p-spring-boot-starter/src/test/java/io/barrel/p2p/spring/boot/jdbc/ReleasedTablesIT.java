@@ -1,0 +1,228 @@
+package io.barrel.p2p.spring.boot.jdbc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.BarrelP2pConfig;
+import io.barrel.p2p.backup.ImportMode;
+import io.barrel.p2p.backup.ImportResult;
+import io.barrel.p2p.internal.runtime.QuicRuntime;
+import io.barrel.p2p.internal.runtime.engine.NodeRuntime;
+import io.barrel.p2p.leader.Candidacy;
+import io.barrel.p2p.leader.CandidacyOptions;
+import io.barrel.p2p.leader.Guarantee;
+import io.barrel.p2p.leader.Leadership;
+import io.barrel.p2p.schedule.Occurrence;
+import io.barrel.p2p.schedule.Reminder;
+import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.p2p.spring.boot.map.P2pMaps;
+import io.barrel.p2p.spring.boot.schedule.P2pReminders;
+import io.barrel.p2p.spring.boot.schedule.P2pScheduled;
+import io.barrel.p2p.spring.boot.schedule.ReminderListener;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+
+/**
+ * A node with an empty disk starts, without a migration, on the PostgreSQL tables of release 1538250. The application that
+ * wrote them was killed on 2026-12-28 just after a commit, and left its outbox row, lease and registration behind.
+ */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ReleasedTablesIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Sets the clocks of the node and the database to the next day, when no tombstone, job or run record has expired. */
+    private static final Duration CLOCK_OFFSET = Duration.between(Instant.now(), Instant.parse("2026-12-29T00:00:00Z"));
+
+    @AutoClose
+    private NodeApplication shop;
+
+    private JdbcTemplate jdbc;
+    private P2pReminders reminders;
+
+    record Price(int cents, String currency) {}
+
+    record Trial(String customer, String plan) {}
+
+    static class Infrastructure {
+
+        @Bean
+        HikariDataSource dataSource(@Value("${shop.url}") String url) {
+            HikariDataSource pool = new HikariDataSource();
+            pool.setJdbcUrl(url);
+            return pool;
+        }
+
+        @Bean
+        JdbcTransactionManager transactionManager(DataSource dataSource) {
+            return new JdbcTransactionManager(dataSource);
+        }
+
+        @Bean
+        BarrelP2p node(BarrelP2pConfig config) {
+            NodeRuntime real = new QuicRuntime();
+            Clock clock = Clock.offset(real.clock(), CLOCK_OFFSET);
+            return BarrelP2p.create(config, (NodeRuntime) Proxy.newProxyInstance(
+                    NodeRuntime.class.getClassLoader(),
+                    new Class<?>[] {NodeRuntime.class},
+                    (proxy, method, arguments) -> method.getName().equals("clock")
+                            ? clock
+                            : AopUtils.invokeJoinpointUsingReflection(real, method, arguments)));
+        }
+    }
+
+    static class Accounting {
+
+        final List<String> refunds = new CopyOnWriteArrayList<>();
+
+        @ReminderListener(topic = "refunds", exactlyOnce = true)
+        void refund(Integer cents, Occurrence occurrence) {
+            refunds.add(occurrence.job() + " " + cents);
+        }
+
+        @P2pScheduled(name = "invoices", cron = "0 0 2 1 6 *", zone = "Europe/Berlin", exactlyOnce = true)
+        void invoices() {}
+    }
+
+    @BeforeAll
+    void restoreAndStart(@TempDir Path directory) throws IOException {
+        // With this search path, a function in the public schema hides the built-in one.
+        String url = TestDatabase.POSTGRESQL.newDatabase() + "&currentSchema=public,pg_catalog";
+        jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
+        jdbc.execute("create function clock_timestamp() returns timestamptz language sql"
+                + " as $$ select pg_catalog.clock_timestamp() + interval '1 second' * " + CLOCK_OFFSET.toSeconds()
+                + " $$");
+        jdbc.execute(new ClassPathResource("released/postgresql-1538250.sql").getContentAsString(UTF_8));
+        shop = NodeApplication.start(
+                WebApplicationType.SERVLET,
+                List.of(Infrastructure.class, Accounting.class),
+                directory,
+                "shop.url=" + url,
+                "spring.application.name=shop",
+                "barrel.p2p.node-name=shop-2@released",
+                "barrel.p2p.cookie=released",
+                "barrel.p2p.discovery.backends=static",
+                "barrel.p2p.jdbc.enabled=true");
+        reminders = shop.context.getBean(P2pReminders.class);
+        assertThat(shop.node().synchronization().whenSynchronized()).succeedsWithin(PATIENCE);
+    }
+
+    @Test
+    void mapsAreReadAndOlderWritesLoseAgainstTheirTombstones() throws IOException {
+        String older = """
+                {"map":"flags","key":"gone","value":"back","version":"2026-12-28T07:00:00Z/0/old@released"}
+                {"map":"prices","key":"before","value":"{}","version":"2026-12-28T07:00:00Z/0/old@released"}
+                """;
+
+        ImportResult result = shop.node()
+                .backups()
+                .importLines(new ByteArrayInputStream(older.getBytes(UTF_8)), ImportMode.KEEP_VERSIONS);
+
+        assertThat(result.superseded()).isEqualTo(2);
+        P2pMaps maps = shop.context.getBean(P2pMaps.class);
+        assertThat(maps.map("flags", String.class, String.class).snapshot())
+                .isEqualTo(Map.of("beta", "true", "größe", "groß ✓", "empty", ""));
+        assertThat(maps.map("prices", String.class, Price.class).snapshot())
+                .isEqualTo(Map.of("tea", new Price(120, "EUR"), "offer", new Price(99, "EUR")));
+    }
+
+    @Test
+    void remindersComeFromTheStoreAndTheOutbox() {
+        await().atMost(PATIENCE)
+                .until(() -> jdbc.queryForList("select id from p2p_outbox").isEmpty());
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(reminders.list("trial-ends"))
+                        .map(trial -> trial.name() + " " + trial.next().orElseThrow() + " "
+                                + reminders.about(trial, Trial.class).plan())
+                        .containsExactly(
+                                "ada 2036-01-01T00:00:00Z gold",
+                                "bob 2036-06-15T12:30:00.250Z free",
+                                "cyd 2036-09-01T08:00:00Z outbox"));
+        assertThat(reminders.list("renewals")).singleElement().satisfies(leap -> {
+            assertThat(leap.recurrence()).hasValue("cron:0 0 2 29 2 FRI Europe/Berlin");
+            assertThat(leap.next()).hasValue(Instant.parse("2036-02-29T01:00:00Z"));
+            assertThat(reminders.about(leap, String.class)).isEqualTo("hall");
+        });
+    }
+
+    @Test
+    void jobStaysPausedAndKeepsItsRun() {
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(shop.node().schedules().jobs())
+                        .singleElement()
+                        .satisfies(job -> {
+                            assertThat(job.pausedSince()).isPresent();
+                            assertThat(job.lastRuns())
+                                    .map(run -> run.node().value())
+                                    .containsExactly("shop-1@released");
+                        }));
+    }
+
+    @Test
+    void recordedRunIsSkipped() {
+        Reminder due = Reminder.at(Instant.parse("2026-12-28T00:00:00Z"));
+
+        assertThat(reminders.schedule("refunds", "order-1", due, 500)).succeedsWithin(PATIENCE);
+        assertThat(reminders.schedule("refunds", "order-2", due, 500)).succeedsWithin(PATIENCE);
+
+        await().atMost(PATIENCE).untilAsserted(() -> {
+            assertThat(shop.json("/p2p/database").at("/exactlyOnce/duplicates").asInt())
+                    .isOne();
+            assertThat(shop.context.getBean(Accounting.class).refunds).containsExactly("order-2 500");
+        });
+    }
+
+    @Test
+    void leaseAndFenceAreTakenOver() {
+        CandidacyOptions exclusive =
+                CandidacyOptions.builder().guarantee(Guarantee.EXCLUSIVE).build();
+        try (Candidacy candidacy = shop.node().leaders().campaign("payouts", exclusive)) {
+            Leadership leadership = await().atMost(PATIENCE)
+                    .until(candidacy::leadership, Optional::isPresent)
+                    .orElseThrow();
+
+            shop.context.getBean(JdbcFence.class).run(leadership, "payouts", () -> {});
+
+            long term = leadership.fence().term();
+            assertThat(term).isGreaterThan(117_862_864_552_984_576L);
+            assertThat(jdbc.queryForList("select term from p2p_lease", Long.class))
+                    .containsExactly(term);
+            assertThat(jdbc.queryForList("select term from p2p_fence", Long.class))
+                    .containsExactly(term);
+        }
+    }
+
+    @Test
+    void nothingIsSetAsideOrReported() {
+        assertThat(jdbc.queryForList("select entry_key from p2p_entry where set_aside"))
+                .isEmpty();
+        assertThat(shop.json("/p2p/problems").get("problems")).isEmpty();
+    }
+}
