@@ -1,5 +1,5 @@
-# Allows the pods to reach each other on one UDP port and to use DNS, and Prometheus and the application's clients to reach the
-# web server. All other traffic is denied.
+# Allows the pods to reach each other on one UDP port and to use DNS and a database, and Prometheus and the application's clients
+# to reach the web server. All other traffic is denied.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -48,4 +48,11 @@ spec:
         - port: 53
           protocol: UDP
         - port: 53
+          protocol: TCP
+    # PostgreSQL, and MySQL or MariaDB, at any address, because a managed database is outside the cluster. Keep the port of your
+    # server or pooler, and add a `to` with its ipBlock or pods. Without a database, remove the whole rule.
+    - ports:
+        - port: 5432
+          protocol: TCP
+        - port: 3306
           protocol: TCP

@@ -155,7 +155,8 @@ class KubernetesManifestsTests {
         assertThat(written(egress.get(0).getPorts()))
                 .containsExactly(manifests.port("p2p").getContainerPort() + "/UDP");
         assertThat(written(egress.get(1).getPorts())).containsExactly("53/UDP", "53/TCP");
-        assertThat(egress).hasSize(2);
+        assertThat(written(egress.get(2).getPorts())).containsExactly("5432/TCP", "3306/TCP");
+        assertThat(egress).hasSize(3);
     }
 
     @Test
