@@ -25,7 +25,7 @@ final class NeighbourSyncTable {
         /** When that sync session began, in milliseconds of the monotonic clock. */
         long syncStartedAt;
 
-        /** A node of the last release sends no summary, and counts as synchronized. */
+        /** A node of release e3651f1 sends no summary, and counts as synchronized. */
         int distance() {
             return state == null ? 0 : state.distance();
         }

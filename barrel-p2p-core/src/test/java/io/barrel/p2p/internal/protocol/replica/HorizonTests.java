@@ -119,7 +119,7 @@ class HorizonTests {
     }
 
     @Test
-    void fileOfTheLastReleaseIsNeverSetAside() {
+    void fileOfE3651f1IsNeverSetAside() {
         List<Node> nodes = removalDuringADowntime();
         net.run(LONG);
         Map<ByteString, ReplicaEntry> disk = nodes.get(1).disk;
@@ -187,7 +187,7 @@ class HorizonTests {
     }
 
     @Test
-    void archivedTombstoneEndsTheEntryOfANodeOfTheLastRelease() {
+    void archivedTombstoneEndsTheEntryOfANodeOfE3651f1() {
         Node a = start("a");
         Node old = start("old");
         old.released = true;

@@ -71,7 +71,7 @@ class ReplicaCodecTests {
     }
 
     @Test
-    void summaryIsSentWithAGapOverAllTimeForTheLastRelease() throws IOException {
+    void summaryIsSentWithAGapOverAllTimeForE3651f1() throws IOException {
         ReplicaSummary state = new ReplicaSummary(-7, 5, 3, 2, true, 11, true);
         ByteBuffer encoded = ReplicaCodec.encode(new ReplicaFrame("r", new Pushed(1), 0, state));
 

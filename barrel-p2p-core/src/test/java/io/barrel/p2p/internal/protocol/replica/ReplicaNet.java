@@ -85,7 +85,7 @@ final class ReplicaNet {
         /** Whether its roster shows other members, though it may have no neighbour. */
         boolean hasPeers;
 
-        /** Whether it sends no state of its copy, as the last release. */
+        /** Whether it sends no state of its copy, as release e3651f1. */
         boolean released;
 
         private boolean off;

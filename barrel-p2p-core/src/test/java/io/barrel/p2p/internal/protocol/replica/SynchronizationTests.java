@@ -125,7 +125,7 @@ class SynchronizationTests {
     }
 
     @Test
-    void nodeOfTheLastReleaseCountsAsSynchronized() {
+    void nodeOfE3651f1CountsAsSynchronized() {
         Node founder = founder(100);
         founder.released = true;
         Node joiner = empty("joiner");

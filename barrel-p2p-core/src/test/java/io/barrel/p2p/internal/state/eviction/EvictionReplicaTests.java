@@ -140,7 +140,7 @@ class EvictionReplicaTests {
     }
 
     @Test
-    void legacyKeysClearTheCacheOnlyOnTheLastRelease() {
+    void legacyKeysClearTheCacheOnlyOnE3651f1() {
         Eviction legacy = new Eviction("c", EvictionBus.LEGACY_KEYS);
         List<ReplicaEntry> entries = broadcastTogether(legacy, legacy);
         assertThat(entries).map(entry -> OwnedEntry.decode(entry).name()).containsExactly("c/");
@@ -152,7 +152,7 @@ class EvictionReplicaTests {
     }
 
     @Test
-    void evictionOfTheLastReleaseMayBeOfAnyLegacyKey() {
+    void evictionOfE3651f1MayBeOfAnyLegacyKey() {
         Eviction eviction = new Eviction("c", KeyHash.of("a"));
         for (ByteString value : List.of(ByteString.EMPTY, ByteString.fromHex("01ff"), ByteString.fromHex("7f"))) {
             ReplicaEntry entry = new OwnedEntry(eviction.subject(), OTHER, LONG_AGO, wall << 16, value).encode();

@@ -204,7 +204,7 @@ class CacheKeysTests {
     }
 
     @Test
-    void keysThatTheLastReleaseHashesDifferentlyAreEvictedByClearing() {
+    void keysThatE3651f1HashesDifferentlyAreEvictedByClearing() {
         Cache plain = filled(cache(0), "apple");
         Cache other = filled(cache(0), new Product(1));
         nodes.get(0).receive(new Eviction("c", EvictionBus.LEGACY_KEYS));

@@ -213,7 +213,7 @@ class P2pMapsTests {
     }
 
     @Test
-    void textStaysTextAmongObjectsAlsoForTheLastRelease() {
+    void textStaysTextAmongObjectsAlsoForE3651f1() {
         ReplicatedMap<String, Object> settings = maps.map("settings", String.class, Object.class);
         for (String text : TEXTS) {
             done(settings.put("k", text));
@@ -226,7 +226,7 @@ class P2pMapsTests {
     }
 
     @Test
-    void valuesOfTheLastReleaseAmongObjectsReadAsBeforeOrAsText() {
+    void valuesOfE3651f1AmongObjectsReadAsBeforeOrAsText() {
         done(raw("old").putAll(Map.of("a", "12345", "b", "{\"a\":1}", "c", "\"q\"", "d", "dark", "e", "{cut")));
         assertThat(maps.map("old", String.class, Object.class).snapshot())
                 .isEqualTo(Map.of("a", 12345, "b", Map.of("a", 1), "c", "q", "d", "dark"));
