@@ -28,7 +28,8 @@ final class JdbcSchemaInitializer implements SmartInitializingSingleton {
         database.dialect();
         Schema schema = new Schema(database);
         InitializeSchema when = properties.initializeSchema();
-        boolean create = when == InitializeSchema.ALWAYS || (when == InitializeSchema.EMBEDDED && schema.isEmbedded());
+        boolean create = when == InitializeSchema.ALWAYS
+                || (when == InitializeSchema.EMBEDDED && Schema.isEmbedded(database.dataSource()));
         tables().forEach((table, part) -> {
             if (create) {
                 schema.create(table);

@@ -36,7 +36,7 @@ final class JdbcStoreConfiguration {
     private static SharedStoreConfig.Policy policy(Database database, JdbcProperties properties) {
         OnConflict chosen = properties.store().onConflict();
         boolean h2 = database.dialect() == Dialect.H2;
-        boolean merges = chosen == null && (properties.moved() || (h2 && new Schema(database).isEmbedded()));
+        boolean merges = chosen == null && (properties.moved() || (h2 && Schema.isEmbedded(database.dataSource())));
         return new SharedStoreConfig.Policy(merges ? OnConflict.MERGE : chosen, !h2);
     }
 

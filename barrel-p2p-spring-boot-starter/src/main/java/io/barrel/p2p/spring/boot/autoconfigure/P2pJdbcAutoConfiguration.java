@@ -11,6 +11,8 @@ import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcLeaseArbiter;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
+import io.barrel.p2p.spring.boot.jdbc.P2pDataSource;
+import io.barrel.p2p.spring.boot.jdbc.P2pTransactionManager;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
@@ -43,21 +45,31 @@ import org.springframework.util.ClassUtils;
 @ImportRuntimeHints(P2pJdbcAutoConfiguration.Hints.class)
 public final class P2pJdbcAutoConfiguration {
 
-    /** Has no condition, so that the start fails if there is no database. */
+    /** Has no condition, so that the start fails if there is no database. Its signature must not need spring-tx. */
     @Bean
-    Database p2pDatabase(ObjectProvider<DataSource> dataSources, ObjectProvider<BarrelP2pConfig> config) {
+    Database p2pDatabase(
+            @P2pDataSource ObjectProvider<DataSource> qualified,
+            ObjectProvider<DataSource> dataSources,
+            @P2pTransactionManager ObjectProvider<Object> transactionManager,
+            JdbcProperties properties,
+            ObjectProvider<BarrelP2pConfig> config) {
         if (!ClassUtils.isPresent(
                 "org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader())) {
             throw lacking("needs spring-jdbc: add spring-boot-starter-jdbc");
         }
-        DataSource dataSource = dataSources.getIfUnique();
+        DataSource dataSource = qualified.getIfAvailable();
+        dataSource = dataSource != null ? dataSource : dataSources.getIfUnique();
         if (dataSource == null) {
             throw lacking(
                     dataSources.stream().findAny().isEmpty()
                             ? "needs a DataSource: add spring-boot-starter-jdbc and a driver, and set spring.datasource.url"
-                            : "needs to know which of several DataSource beans to use: mark it @Primary");
+                            : "needs to know which of several DataSource beans to use: mark it @P2pDataSource or @Primary");
         }
-        return new Database(dataSource, () -> config.getObject().clusterName());
+        return new Database(
+                dataSource,
+                transactionManager::getIfAvailable,
+                properties.tablePrefix(),
+                () -> config.getObject().clusterName());
     }
 
     private static InvalidConfigurationException lacking(String problem) {

@@ -2,10 +2,9 @@ package io.barrel.p2p.spring.boot.jdbc;
 
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.StaleFenceException;
+import io.barrel.p2p.spring.boot.internal.jdbc.Dialect;
+import io.barrel.p2p.spring.boot.internal.jdbc.Schema;
 import io.barrel.p2p.wire.NodeId;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -38,9 +37,6 @@ final class FenceTable {
     static final ClassPathResource SCRIPT = new ClassPathResource("p2p_fence.sql", FenceTable.class);
 
     private static final Pattern NAME = Pattern.compile("\\w+(\\.\\w+){0,2}");
-
-    /** What the drivers call the databases whose tables are InnoDB's. */
-    private static final Set<String> MYSQL = Set.of("MySQL", "MariaDB");
 
     private static final String MYSQL_OPTIONS = " engine = InnoDB character set utf8mb4 collate utf8mb4_bin";
 
@@ -118,7 +114,7 @@ final class FenceTable {
 
     private boolean isMySql() {
         return Boolean.TRUE.equals(jdbc.execute((ConnectionCallback<Boolean>)
-                connection -> MYSQL.contains(connection.getMetaData().getDatabaseProductName())));
+                connection -> Dialect.MYSQL.isOf(connection.getMetaData().getDatabaseProductName())));
     }
 
     /** Locks and reads the row of a name, in standard SQL. If there is none, inserts it with this fence. */
@@ -196,48 +192,14 @@ final class FenceTable {
                 recorded);
     }
 
-    /** Creates the table unless it exists. */
+    /** Creates the table unless it exists, in transactions of its own: a failure or an implicit commit would end the caller's. */
     void create() {
-        if (exists()) {
-            return;
-        }
-        try {
-            inNewTransaction(() -> jdbc.execute(script() + (isMySql() ? MYSQL_OPTIONS : "")));
-        } catch (DataAccessException e) {
-            // Another node may have been faster.
-            if (!exists()) {
-                throw e;
-            }
-        }
-    }
-
-    private boolean exists() {
-        try {
-            inNewTransaction(() -> jdbc.queryForList("select term from " + table + " where 1 = 0"));
-            return true;
-        } catch (DataAccessException e) {
-            // Drivers do not agree on how to report a missing table. Any other cause fails the creation too.
-            return false;
-        }
-    }
-
-    /**
-     * Runs a statement in a transaction of its own, so that a failure or an implicit commit does not affect that of the
-     * caller.
-     */
-    private void inNewTransaction(Runnable statement) {
-        TransactionTemplate template = new TransactionTemplate(transactions);
-        template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-        template.executeWithoutResult(status -> statement.run());
-    }
-
-    private String script() {
-        try {
-            return SCRIPT.getContentAsString(StandardCharsets.UTF_8)
-                    .replace(JdbcFence.TABLE, table)
-                    .replace(";", "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        TransactionTemplate own = new TransactionTemplate(transactions);
+        own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+        String script = Schema.read(SCRIPT).replace(JdbcFence.TABLE, table);
+        Schema.create(
+                table,
+                isMySql() ? script.replace(";", MYSQL_OPTIONS + ";") : script,
+                work -> own.executeWithoutResult(status -> work.run(jdbc)));
     }
 }

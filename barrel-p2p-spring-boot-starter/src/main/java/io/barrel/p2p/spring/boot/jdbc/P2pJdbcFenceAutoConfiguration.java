@@ -18,9 +18,8 @@ import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitializat
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcOperations;
-import org.springframework.jdbc.support.JdbcUtils;
-import org.springframework.jdbc.support.MetaDataAccessException;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
@@ -48,19 +47,19 @@ public final class P2pJdbcFenceAutoConfiguration {
     @ConditionalOnMissingBean
     @ConditionalOnSingleCandidate(PlatformTransactionManager.class)
     JdbcFence p2pJdbcFence(
-            DataSource dataSource, PlatformTransactionManager transactions, JdbcFenceProperties properties)
-            throws MetaDataAccessException {
-        JdbcFence fence = new JdbcFence(dataSource, transactions, properties.table());
+            DataSource dataSource,
+            PlatformTransactionManager transactions,
+            JdbcFenceProperties properties,
+            Environment environment) {
+        String table = environment.containsProperty("barrel.p2p.jdbc-fence.table")
+                ? properties.table()
+                : environment.getProperty("barrel.p2p.jdbc.table-prefix", "p2p_") + "fence";
+        JdbcFence fence = new JdbcFence(dataSource, transactions, table);
         InitializeSchema when = properties.initializeSchema();
-        if (when == InitializeSchema.ALWAYS || (when == InitializeSchema.EMBEDDED && isEmbedded(dataSource))) {
+        if (when == InitializeSchema.ALWAYS || (when == InitializeSchema.EMBEDDED && Schema.isEmbedded(dataSource))) {
             fence.createTable();
         }
         return fence;
-    }
-
-    private static boolean isEmbedded(DataSource dataSource) throws MetaDataAccessException {
-        String url = JdbcUtils.extractDatabaseMetaData(dataSource, metaData -> String.valueOf(metaData.getURL()));
-        return Schema.isEmbedded(url);
     }
 
     static final class Hints implements RuntimeHintsRegistrar {

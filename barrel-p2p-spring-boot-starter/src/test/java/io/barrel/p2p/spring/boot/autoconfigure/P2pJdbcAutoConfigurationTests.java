@@ -7,6 +7,8 @@ import static org.mockito.Mockito.verifyNoInteractions;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
+import io.barrel.p2p.spring.boot.jdbc.P2pDataSource;
+import io.barrel.p2p.spring.boot.jdbc.P2pTransactionManager;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import java.io.File;
 import java.net.URL;
@@ -29,9 +31,11 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 
 /** What the switch needs, and what the start says if that is missing. */
 class P2pJdbcAutoConfigurationTests {
@@ -144,6 +148,48 @@ class P2pJdbcAutoConfigurationTests {
                 .run(context -> assertThat(tables(memory)).contains("p2p_entry"));
 
         verifyNoInteractions(untouched);
+    }
+
+    static class Qualified {
+
+        @Bean(defaultCandidate = false)
+        @P2pDataSource
+        DataSource cluster() {
+            return new DriverManagerDataSource(TestDatabase.H2.newDatabase());
+        }
+
+        @Bean(defaultCandidate = false)
+        @P2pTransactionManager
+        JdbcTransactionManager clusterTransactions(@P2pDataSource DataSource dataSource) {
+            return new JdbcTransactionManager(dataSource);
+        }
+    }
+
+    @Test
+    void qualifiersOverrideThePrimaryBeans() {
+        ApplicationContextRunner runner = on().withBean(DataSource.class, () -> memory, bean -> bean.setPrimary(true))
+                .withBean(
+                        JdbcTransactionManager.class,
+                        () -> new JdbcTransactionManager(memory),
+                        bean -> bean.setPrimary(true));
+
+        runner.withUserConfiguration(Qualified.class).run(context -> {
+            assertThat(tables(context.getBean("cluster", DataSource.class))).hasSize(5);
+            assertThat(tables(memory)).isEmpty();
+            assertThat(context.getBean(Database.class).transactionManager())
+                    .isSameAs(context.getBean("clusterTransactions"));
+        });
+        runner.run(context ->
+                assertThat(context.getBean(Database.class).transactionManager()).isNull());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "my-app_", "1_", "a.b.c_"})
+    void prefixMustBeAName(String prefix) {
+        on(memory)
+                .withPropertyValues("barrel.p2p.jdbc.table-prefix=" + prefix)
+                .run(context ->
+                        assertThat(context).getFailure().rootCause().hasMessageStartingWith("jdbc.table-prefix"));
     }
 
     @Test

@@ -102,6 +102,7 @@ class P2pJdbcFenceAutoConfigurationTests {
     @Test
     void tableIsCreatedIfItsAbsenceIsReportedAsSqlServerDoes() throws SQLException {
         Statement statement = mock();
+        given(statement.getUpdateCount()).willReturn(-1);
         given(statement.executeQuery(anyString()))
                 .willThrow(new SQLException("Invalid object name 'p2p_fence'.", "S0002", 208));
         Connection connection = mock(Answers.RETURNS_DEEP_STUBS);

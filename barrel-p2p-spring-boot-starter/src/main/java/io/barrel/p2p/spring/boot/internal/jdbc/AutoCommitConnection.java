@@ -25,7 +25,7 @@ public final class AutoCommitConnection implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.AutoCommitConnection");
 
     /** How long a statement may wait for a response. */
-    private static final int NETWORK_TIMEOUT_MILLIS = 15_000;
+    static final int NETWORK_TIMEOUT_MILLIS = 15_000;
 
     private final DataSource dataSource;
     private final int timeoutMillis;

@@ -1,12 +1,15 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
+import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -15,8 +18,12 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class Database {
 
+    /** The longest name, that of an index, stays within PostgreSQL's 63 characters. */
+    private static final Pattern PREFIX = Pattern.compile("(\\w+\\.)?[A-Za-z_]\\w{0,49}");
+
     private final ClusterAdmission admission = new ClusterAdmission();
     private final DataSource dataSource;
+    private final Supplier<? extends @Nullable Object> transactionManager;
     private final String tablePrefix;
     private final SingletonSupplier<String> cluster;
     private final SingletonSupplier<Dialect> dialect = SingletonSupplier.of(this::detect);
@@ -27,12 +34,23 @@ public final class Database {
      * @param cluster the name of the cluster; asked once, at the first use
      */
     public Database(DataSource dataSource, Supplier<String> cluster) {
-        this(dataSource, "p2p_", cluster);
+        this(dataSource, () -> null, "p2p_", cluster);
     }
 
-    /** Creates it for tables whose names have another prefix. */
-    public Database(DataSource dataSource, String tablePrefix, Supplier<String> cluster) {
+    /** Creates it with the qualified transaction manager, which is looked up at each use, and a prefix for the tables. */
+    public Database(
+            DataSource dataSource,
+            Supplier<? extends @Nullable Object> transactionManager,
+            String tablePrefix,
+            Supplier<String> cluster) {
+        if (!PREFIX.matcher(tablePrefix).matches()) {
+            throw new InvalidConfigurationException(
+                    "jdbc.table-prefix",
+                    tablePrefix,
+                    "must be an unquoted SQL name of at most 50 characters, optionally after a schema and a dot");
+        }
         this.dataSource = dataSource;
+        this.transactionManager = transactionManager;
         this.tablePrefix = tablePrefix;
         this.cluster = SingletonSupplier.of(cluster);
     }
@@ -45,6 +63,11 @@ public final class Database {
     /** Whether this node may write to the tables. */
     public ClusterAdmission admission() {
         return admission;
+    }
+
+    /** The bean with the qualifier {@code P2pTransactionManager}; null if there is none. */
+    public @Nullable PlatformTransactionManager transactionManager() {
+        return (PlatformTransactionManager) transactionManager.get();
     }
 
     /** The name of the cluster, which each row carries. */
@@ -77,7 +100,12 @@ public final class Database {
 
     /** Runs statements on a connection from the pool, as an {@link AutoCommitConnection} does. */
     public <T extends @Nullable Object> T autoCommit(AutoCommitConnection.Work<T> work) {
-        try (AutoCommitConnection connection = new AutoCommitConnection(dataSource)) {
+        return autoCommit(AutoCommitConnection.NETWORK_TIMEOUT_MILLIS, work);
+    }
+
+    /** The same with another network timeout, in milliseconds. */
+    public <T extends @Nullable Object> T autoCommit(int timeoutMillis, AutoCommitConnection.Work<T> work) {
+        try (AutoCommitConnection connection = new AutoCommitConnection(dataSource, timeoutMillis)) {
             return connection.call(work);
         }
     }

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The SQL dialects of the supported databases. */
 public enum Dialect {
@@ -21,16 +22,18 @@ public enum Dialect {
 
     /** The dialect of the product that a driver reports. */
     static Dialect of(String product) {
-        return switch (product) {
-            case "H2" -> H2;
-            case "PostgreSQL" -> POSTGRESQL;
-            case "MySQL", "MariaDB" -> MYSQL;
-            default ->
-                throw new InvalidConfigurationException(
+        return Stream.of(values())
+                .filter(dialect -> dialect.isOf(product))
+                .findFirst()
+                .orElseThrow(() -> new InvalidConfigurationException(
                         "jdbc.enabled",
                         true,
-                        "needs PostgreSQL, MySQL, MariaDB or H2, but the DataSource is one of " + product);
-        };
+                        "needs PostgreSQL, MySQL, MariaDB or H2, but the DataSource is one of " + product));
+    }
+
+    /** Whether this is the dialect of the product that a driver reports. */
+    public boolean isOf(String product) {
+        return name().equalsIgnoreCase(product) || (this == MYSQL && product.equals("MariaDB"));
     }
 
     /** An expression for the database's time in milliseconds since 1970, whatever the session's time zone is. */

@@ -16,6 +16,7 @@ import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.SqlParameterValue;
+import org.springframework.util.StringUtils;
 
 /**
  * The table {@code p2p_entry} as the shared store of one run of a node. It keeps one connection of the pool, so that a write
@@ -25,15 +26,39 @@ public final class JdbcSharedStore implements SharedStore {
 
     private static final String OF_STATE = " where cluster_name = ? and replica = ?";
 
-    private static final String COLUMNS =
+    static final String COLUMNS =
             "cluster_name, replica, bucket, entry_key, entry_version, entry_value, written_at, bytes, checksum, set_aside";
 
     /** H2 takes a parameter of a table constructor as text unless it is cast. */
     private static final String H2_ROW = "(?, ?, cast(? as smallint), cast(? as varbinary), cast(? as varbinary),"
             + " cast(? as varbinary), cast(? as bigint), cast(? as integer), cast(? as bigint), false)";
 
-    private static final List<String> MYSQL_ASSIGNMENTS =
-            List.of("entry_value", "bytes", "checksum", "entry_version", "written_at");
+    /** The upserts are formatted with the columns, the rows, and the time beyond which a row is from the future. */
+    private static final String POSTGRESQL_UPSERT = """
+            insert into p2p_entry as t (%s) values %s
+            on conflict (cluster_name, replica, bucket, entry_key) do update
+            set entry_version = excluded.entry_version, entry_value = excluded.entry_value, written_at = excluded.written_at,
+                bytes = excluded.bytes, checksum = excluded.checksum, set_aside = false
+            where t.entry_version < excluded.entry_version or t.written_at > %s or t.set_aside""";
+
+    /** Each condition sees the earlier assignments, so the columns that it reads come last. */
+    private static final String MYSQL_UPSERT = """
+            insert into p2p_entry (%1$s) values %2$s on duplicate key update
+            entry_value = if(entry_version < values(entry_version) or written_at > %3$s or set_aside, values(entry_value), entry_value),
+            bytes = if(entry_version < values(entry_version) or written_at > %3$s or set_aside, values(bytes), bytes),
+            checksum = if(entry_version < values(entry_version) or written_at > %3$s or set_aside, values(checksum), checksum),
+            entry_version = if(entry_version < values(entry_version) or written_at > %3$s or set_aside, values(entry_version), entry_version),
+            written_at = if(entry_version <= values(entry_version) or written_at > %3$s or set_aside, values(written_at), written_at),
+            set_aside = false""";
+
+    private static final String H2_UPSERT = """
+            merge into p2p_entry t using (values %2$s) s (%1$s)
+            on t.cluster_name = s.cluster_name and t.replica = s.replica and t.bucket = s.bucket and t.entry_key = s.entry_key
+            when matched and (t.entry_version < s.entry_version or t.written_at > %3$s or t.set_aside) then update
+            set entry_version = s.entry_version, entry_value = s.entry_value, written_at = s.written_at,
+                bytes = s.bytes, checksum = s.checksum, set_aside = false
+            when not matched then insert (%1$s) values (s.cluster_name, s.replica, s.bucket, s.entry_key,
+                s.entry_version, s.entry_value, s.written_at, s.bytes, s.checksum, false)""";
 
     /** The bounds of a statement that writes rows. */
     private static final int WRITE_ROWS = 256;
@@ -121,42 +146,16 @@ public final class JdbcSharedStore implements SharedStore {
             arguments.add(row.checksum());
         }
         Dialect dialect = database.dialect();
-        arguments.addAll(
-                Collections.nCopies(dialect == Dialect.MYSQL ? MYSQL_ASSIGNMENTS.size() : 1, limit.nodeMillis()));
+        String values = repeat(dialect == Dialect.H2 ? H2_ROW : "(?, ?, ?, ?, ?, ?, ?, ?, ?, false)", rows.size());
         String future = "greatest(cast(? as decimal(19)), " + dialect.now() + ") + " + limit.maxSkewMillis();
-        update(upsertSql(dialect, rows.size(), future), arguments);
-    }
-
-    private static String upsertSql(Dialect dialect, int rows, String future) {
-        String insert =
-                "insert into p2p_entry (" + COLUMNS + ") values " + repeat("(?, ?, ?, ?, ?, ?, ?, ?, ?, false)", rows);
-        String wins = "(%1$s.entry_version < %2$s or %1$s.written_at > " + future + " or %1$s.set_aside)";
-        String assign =
-                "entry_version = %1$s.entry_version, entry_value = %1$s.entry_value, written_at = %1$s.written_at,"
-                        + " bytes = %1$s.bytes, checksum = %1$s.checksum, set_aside = false";
-        return switch (dialect) {
-            case POSTGRESQL ->
-                insert + " on conflict (cluster_name, replica, bucket, entry_key) do update set "
-                        + assign.formatted("excluded") + " where "
-                        + wins.formatted("p2p_entry", "excluded.entry_version");
-            case MYSQL -> {
-                // The condition is repeated for each column. It sees earlier assignments, so its own columns come last.
-                String condition = wins.formatted("p2p_entry", "values(entry_version)");
-                StringBuilder sql = new StringBuilder(insert + " on duplicate key update ");
-                for (String column : MYSQL_ASSIGNMENTS) {
-                    String replaced = column.equals("written_at") ? " or entry_version = values(entry_version)" : "";
-                    sql.append("%1$s = if(%2$s, values(%1$s), %1$s), ".formatted(column, condition + replaced));
-                }
-                yield sql + "set_aside = false";
-            }
-            case H2 ->
-                "merge into p2p_entry t using (values " + repeat(H2_ROW, rows) + ") s (" + COLUMNS + ")"
-                        + " on t.cluster_name = s.cluster_name and t.replica = s.replica and t.bucket = s.bucket"
-                        + " and t.entry_key = s.entry_key when matched and " + wins.formatted("t", "s.entry_version")
-                        + " then update set " + assign.formatted("s") + " when not matched then insert (" + COLUMNS
-                        + ")"
-                        + " values (s." + COLUMNS.replace(", ", ", s.") + ")";
+        String template = switch (dialect) {
+            case POSTGRESQL -> POSTGRESQL_UPSERT;
+            case MYSQL -> MYSQL_UPSERT;
+            case H2 -> H2_UPSERT;
         };
+        String sql = template.formatted(COLUMNS, values, future);
+        arguments.addAll(Collections.nCopies(StringUtils.countOccurrencesOf(sql, future), limit.nodeMillis()));
+        update(sql, arguments);
     }
 
     @Override
@@ -211,7 +210,7 @@ public final class JdbcSharedStore implements SharedStore {
     }
 
     private <T> List<T> query(String sql, RowMapper<T> mapper, List<Object> arguments) {
-        return connection.call(jdbc -> jdbc.query(sql, mapper, arguments.toArray()));
+        return connection.call(jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray()));
     }
 
     /** A conflict with another node is retried on the same connection, which the pool might not give back. */
@@ -219,7 +218,7 @@ public final class JdbcSharedStore implements SharedStore {
         connection.call(jdbc -> {
             for (int attempt = 1; ; attempt++) {
                 try {
-                    return jdbc.update(sql, arguments.toArray());
+                    return jdbc.update(database.sql(sql), arguments.toArray());
                 } catch (ConcurrencyFailureException | DuplicateKeyException e) {
                     if (attempt == ATTEMPTS) {
                         throw e;

@@ -17,8 +17,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class LeaseTable {
 
-    private static final String OF_LEASE = " where cluster_name = ? and lease_name = ?";
-
     private final Database database;
 
     private record Row(Scope scope, long term, boolean held) {}
@@ -52,7 +50,8 @@ final class LeaseTable {
     private List<Row> rows(JdbcTemplate jdbc, LeaseRequest request) {
         return jdbc
                 .query(
-                        "select application, scope_name, term, expires_at - " + now() + " from p2p_lease" + OF_LEASE,
+                        sql(
+                                "select application, scope_name, term, expires_at - :now from p2p_lease where cluster_name = ? and lease_name = ?"),
                         (row, index) -> new Row(
                                 Scope.of(orNull(row.getString(1)), orNull(row.getString(2))),
                                 row.getLong(3),
@@ -71,8 +70,9 @@ final class LeaseTable {
     private boolean insert(JdbcTemplate jdbc, LeaseRequest request, long term) {
         try {
             jdbc.update(
-                    "insert into p2p_lease (cluster_name, lease_name, scope_name, application, holder, term, renewals,"
-                            + " expires_at) values (?, ?, ?, ?, ?, ?, 0, " + now() + " + ?)",
+                    sql("""
+                    insert into p2p_lease (cluster_name, lease_name, scope_name, application, holder, term, renewals, expires_at)
+                    values (?, ?, ?, ?, ?, ?, 0, :now + ?)"""),
                     database.cluster(),
                     request.name(),
                     request.scope().name().orElse(""),
@@ -89,8 +89,9 @@ final class LeaseTable {
 
     private boolean takeOver(JdbcTemplate jdbc, LeaseRequest request, long term) {
         int rows = jdbc.update(
-                "update p2p_lease set application = ?, holder = ?, term = ?, renewals = 0, expires_at = " + now()
-                        + " + ?" + OF_LEASE + " and scope_name = ? and term < ? and expires_at <= " + now(),
+                sql("""
+                update p2p_lease set application = ?, holder = ?, term = ?, renewals = 0, expires_at = :now + ?
+                where cluster_name = ? and lease_name = ? and scope_name = ? and term < ? and expires_at <= :now"""),
                 request.scope().application().orElse(""),
                 request.holder(),
                 term,
@@ -105,25 +106,22 @@ final class LeaseTable {
     /** As {@link LeaseArbiter#renew}. Counting the renewals changes the row each time, as MySQL's useAffectedRows needs. */
     boolean renew(JdbcTemplate jdbc, LeaseRequest request) {
         int rows = jdbc.update(
-                "update p2p_lease set renewals = renewals + 1, expires_at = " + now() + " + ?" + OF_LEASE
-                        + " and holder = ? and expires_at > " + now(),
-                request.duration().toMillis(),
-                database.cluster(),
-                request.name(),
-                request.holder());
+                sql("""
+                update p2p_lease set renewals = renewals + 1, expires_at = :now + ?
+                where cluster_name = ? and lease_name = ? and holder = ? and expires_at > :now"""), request.duration().toMillis(), database.cluster(), request.name(), request.holder());
         return rows == 1;
     }
 
     /** As {@link LeaseArbiter#release}. The row stays, for its term. */
     void release(JdbcTemplate jdbc, LeaseRequest request) {
         jdbc.update(
-                "update p2p_lease set expires_at = 0" + OF_LEASE + " and holder = ?",
+                sql("update p2p_lease set expires_at = 0 where cluster_name = ? and lease_name = ? and holder = ?"),
                 database.cluster(),
                 request.name(),
                 request.holder());
     }
 
-    private String now() {
-        return database.dialect().now();
+    private String sql(String statement) {
+        return database.sql(statement).replace(":now", database.dialect().now());
     }
 }

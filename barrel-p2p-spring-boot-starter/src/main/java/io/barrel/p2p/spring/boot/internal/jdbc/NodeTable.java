@@ -137,9 +137,6 @@ final class NodeTable {
     }
 
     private <T extends @Nullable Object> T call(AutoCommitConnection.Work<T> work) {
-        try (AutoCommitConnection connection =
-                new AutoCommitConnection(database.dataSource(), NETWORK_TIMEOUT_MILLIS)) {
-            return connection.call(work);
-        }
+        return database.autoCommit(NETWORK_TIMEOUT_MILLIS, work);
     }
 }

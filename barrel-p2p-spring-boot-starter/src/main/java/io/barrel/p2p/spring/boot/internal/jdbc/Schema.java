@@ -1,18 +1,23 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.spring.boot.internal.jdbc.AutoCommitConnection.Work;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.sql.Connection;
 import java.util.List;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.springframework.core.NestedExceptionUtils;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.init.ScriptUtils;
+import org.springframework.util.StringUtils;
 
 /** Checks and creates the tables. */
 public final class Schema {
@@ -20,9 +25,12 @@ public final class Schema {
     /** How the URLs of in-memory databases begin. */
     private static final List<String> EMBEDDED = List.of("jdbc:h2:mem:", "jdbc:hsqldb:mem:", "jdbc:derby:memory:");
 
-    private static final Pattern COMMENT = Pattern.compile("--.*");
-
-    private static final Pattern COLUMN = Pattern.compile("(?m)^ +(?!primary |index )(\\w+) ");
+    private static final Map<String, String> COLUMNS = Map.of(
+            "p2p_node", "cluster_name, node_name, address, created_at, renewed_at",
+            "p2p_entry", JdbcSharedStore.COLUMNS,
+            "p2p_outbox", "id, cluster_name, entry_key, entry_version, entry_value",
+            "p2p_run", "cluster_name, run_key, occurrence, scope_name, writer, expires_at",
+            "p2p_lease", "cluster_name, lease_name, scope_name, application, holder, term, renewals, expires_at");
 
     private final Database database;
 
@@ -31,38 +39,47 @@ public final class Schema {
         this.database = database;
     }
 
-    /** Whether a URL is that of a database in the memory of this process. */
-    public static boolean isEmbedded(String url) {
+    /** Whether a database is in the memory of this process. */
+    public static boolean isEmbedded(DataSource dataSource) {
+        String url = new JdbcTemplate(dataSource)
+                .execute((Connection connection) ->
+                        String.valueOf(connection.getMetaData().getURL()));
         return EMBEDDED.stream().anyMatch(url::startsWith);
     }
 
-    /** Whether the database is in the memory of this process. */
-    public boolean isEmbedded() {
-        ConnectionCallback<String> url =
-                connection -> String.valueOf(connection.getMetaData().getURL());
-        return isEmbedded(database.<String>autoCommit(jdbc -> jdbc.execute(url)));
+    /** Creates a table, which is named with the default prefix, from its part of the dialect's script. */
+    public void create(String table) {
+        String script = read(new ClassPathResource(database.dialect().script(), Schema.class.getClassLoader()));
+        int from = script.indexOf("create table " + table);
+        int next = script.indexOf("create table ", from + 1);
+        String name = database.sql(table);
+        // The name of an index takes no schema.
+        String part = database.sql(script.substring(from, next < 0 ? script.length() : next))
+                .replace("index " + name, "index " + StringUtils.unqualify(name));
+        create(name, part, database::autoCommit);
     }
 
-    /** Creates a table and its indexes unless it exists. Several nodes may do so at the same time. */
-    public void create(String table) {
-        if (exists(table)) {
+    /**
+     * Runs a script unless the table that it begins with exists. Several nodes may do so at the same time.
+     *
+     * @param commit runs statements and commits them
+     */
+    public static void create(String table, String script, Consumer<Work<?>> commit) {
+        if (exists(table, commit)) {
             return;
         }
-        List<String> statements = statements(table);
         try {
-            execute(statements.get(0));
+            commit.accept(jdbc -> jdbc.execute((Connection connection) -> {
+                ScriptUtils.executeSqlScript(
+                        connection, new ByteArrayResource(script.getBytes(StandardCharsets.UTF_8), table));
+                return true;
+            }));
         } catch (DataAccessException e) {
-            if (exists(table)) {
-                // Another node was faster, and creates the indexes.
-                return;
+            // Another node may have been faster, and then creates the indexes too.
+            if (String.valueOf(e.getMessage()).contains("create index") || !exists(table, commit)) {
+                throw e;
             }
-            throw e;
         }
-        statements.stream().skip(1).forEach(this::execute);
-    }
-
-    private void execute(String statement) {
-        database.autoCommit(jdbc -> jdbc.update(statement));
     }
 
     /**
@@ -73,20 +90,20 @@ public final class Schema {
      */
     public void require(String table, String part) {
         try {
-            probe(table, columns(table));
+            database.autoCommit(probe(database.sql(table), Objects.requireNonNull(COLUMNS.get(table))));
         } catch (BadSqlGrammarException e) {
+            String cause = String.valueOf(e.getMostSpecificCause().getMessage())
+                    .lines()
+                    .findFirst()
+                    .orElse("");
             InvalidConfigurationException missing = new InvalidConfigurationException(
                     "jdbc.enabled",
                     true,
                     ("needs the table %s (%s). Add %s from the starter's jar to your migrations, or set"
                                     + " barrel.p2p.jdbc.initialize-schema=always, or barrel.p2p.%s=false")
                             .formatted(
-                                    table,
-                                    String.valueOf(NestedExceptionUtils.getMostSpecificCause(e)
-                                                    .getMessage())
-                                            .lines()
-                                            .findFirst()
-                                            .orElse(""),
+                                    database.sql(table),
+                                    cause,
                                     database.dialect().script(),
                                     part));
             missing.initCause(e);
@@ -94,37 +111,24 @@ public final class Schema {
         }
     }
 
-    private boolean exists(String table) {
+    private static boolean exists(String table, Consumer<Work<?>> commit) {
         try {
-            probe(table, "1");
+            commit.accept(probe(table, "1"));
             return true;
-        } catch (BadSqlGrammarException e) {
+        } catch (DataAccessException e) {
+            // Drivers do not agree on how to report a missing table. Any other cause fails the creation too.
             return false;
         }
     }
 
-    private String columns(String table) {
-        return COLUMN.matcher(statements(table).get(0))
-                .results()
-                .map(column -> column.group(1))
-                .collect(Collectors.joining(", "));
+    private static Work<?> probe(String table, String columns) {
+        return jdbc -> jdbc.queryForList("select " + columns + " from " + table + " where 1 = 0");
     }
 
-    private void probe(String table, String columns) {
-        database.autoCommit(jdbc -> jdbc.queryForList("select " + columns + " from " + table + " where 1 = 0"));
-    }
-
-    private List<String> statements(String table) {
-        Pattern name = Pattern.compile("\\b" + table + "\\b");
-        return Arrays.stream(COMMENT.matcher(script()).replaceAll("").split(";"))
-                .filter(statement -> name.matcher(statement).find())
-                .toList();
-    }
-
-    private String script() {
+    /** The text of a script. */
+    public static String read(ClassPathResource script) {
         try {
-            return new ClassPathResource(database.dialect().script(), Schema.class.getClassLoader())
-                    .getContentAsString(StandardCharsets.UTF_8);
+            return script.getContentAsString(StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
