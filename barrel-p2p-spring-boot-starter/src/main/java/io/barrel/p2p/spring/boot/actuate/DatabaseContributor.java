@@ -9,8 +9,10 @@ import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcDiscovery;
 import io.barrel.p2p.spring.boot.internal.jdbc.JdbcLeaseArbiter;
+import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.outbox.OutboxRelay;
+import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ final class DatabaseContributor implements EndpointContributor {
         endpoint.line("database", this::describe);
         endpoint.section("database", this::describe);
         endpoint.check(this::problems);
+        endpoint.check(this::misrouted);
         endpoint.check(this::incidents);
         beans.getBeanProvider(JdbcDiscovery.class)
                 .ifAvailable(discovery -> endpoint.check(() -> discovery.problems().stream()));
@@ -62,12 +65,24 @@ final class DatabaseContributor implements EndpointContributor {
                                         JdbcDiscovery.class,
                                         discovery -> discovery.status().failure())),
                         failing("outbox", part(OutboxRelay.class, OutboxRelay::problem)),
+                        failing("exactlyOnce", part(RunAdmission.class, RunAdmission::failure)),
                         failing(
                                 "lease",
                                 part(
                                         JdbcLeaseArbiter.class,
                                         arbiter -> arbiter.status().failure())))
                 .flatMap(Function.identity());
+    }
+
+    private Stream<Problem> misrouted() {
+        return Stream.concat(
+                Stream.ofNullable(part(ReminderOutbox.class, ReminderOutbox::misrouted))
+                        .map(cause ->
+                                Problem.warning("database_routing", "database", "outbox", cause, ReminderOutbox.FIX)),
+                beans.getBeanProvider(RunRecords.class).stream()
+                        .flatMap(records -> records.misrouted().entrySet().stream())
+                        .map(of -> Problem.warning(
+                                "database_routing", "database", of.getKey(), of.getValue(), RunRecords.TENANT_FIX)));
     }
 
     private static Stream<Problem> failing(String part, @Nullable String cause) {

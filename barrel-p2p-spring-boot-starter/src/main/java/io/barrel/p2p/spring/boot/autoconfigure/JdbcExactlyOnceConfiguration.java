@@ -1,13 +1,17 @@
 package io.barrel.p2p.spring.boot.autoconfigure;
 
+import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.internal.base.PartConfigs;
+import io.barrel.p2p.internal.client.schedule.SchedulesClient;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
+import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunPruner;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,9 +20,12 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.event.ContextClosedEvent;
 
 /** The table {@code p2p_run}, for methods with {@code exactlyOnce}. */
 @Configuration(proxyBeanMethods = false)
@@ -42,21 +49,41 @@ final class JdbcExactlyOnceConfiguration {
     }
 
     @Bean
+    RunAdmission p2pRunAdmission(RunRecords records, BarrelP2p node) {
+        return new RunAdmission(records, ((SchedulesClient) node.schedules())::limitRuns);
+    }
+
+    @Bean
+    ApplicationListener<ContextClosedEvent> p2pRunAdmissionStop(RunAdmission admission, ApplicationContext context) {
+        return event -> {
+            if (context.equals(event.getApplicationContext())) {
+                admission.onStopping();
+            }
+        };
+    }
+
+    @Bean
     RunPruner p2pRunPruner(RunRecords records) {
         return new RunPruner(records);
     }
 
-    /** The transaction managers of spring-orm are asked for their data source by reflection. */
+    /** Pools, routers and the transaction managers of spring-orm are examined by reflection. */
     static final class Hints implements RuntimeHintsRegistrar {
 
         @Override
         public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-            for (String manager : List.of("JpaTransactionManager", "hibernate.HibernateTransactionManager")) {
+            List<String> types = new ArrayList<>(RunAdmission.POOLS.keySet());
+            types.add("org.springframework.orm.jpa.JpaTransactionManager");
+            types.add("org.springframework.orm.jpa.hibernate.HibernateTransactionManager");
+            types.add("org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource");
+            types.add("jakarta.persistence.EntityManagerFactory");
+            for (String type : types) {
                 hints.reflection()
                         .registerTypeIfPresent(
                                 classLoader,
-                                "org.springframework.orm.jpa." + manager,
-                                MemberCategory.INVOKE_PUBLIC_METHODS);
+                                type,
+                                MemberCategory.INVOKE_PUBLIC_METHODS,
+                                MemberCategory.INVOKE_DECLARED_METHODS);
             }
         }
     }

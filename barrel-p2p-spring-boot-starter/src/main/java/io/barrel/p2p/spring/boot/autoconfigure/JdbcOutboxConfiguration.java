@@ -6,6 +6,7 @@ import io.barrel.p2p.spring.boot.internal.jdbc.OutboxTable;
 import io.barrel.p2p.spring.boot.internal.outbox.OutboxMeters;
 import io.barrel.p2p.spring.boot.internal.outbox.OutboxRelay;
 import io.barrel.p2p.spring.boot.internal.outbox.ReminderOutbox;
+import io.barrel.p2p.spring.boot.jdbc.JdbcProperties;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
@@ -18,8 +19,9 @@ import org.springframework.context.annotation.Configuration;
 final class JdbcOutboxConfiguration {
 
     @Bean
-    OutboxRelay p2pOutboxRelay(Database database, BarrelP2p node) {
-        return new OutboxRelay(node, new OutboxTable(database), P2pEngineLifecycle.PHASE + 1);
+    OutboxRelay p2pOutboxRelay(Database database, BarrelP2p node, JdbcProperties properties) {
+        return new OutboxRelay(
+                node, new OutboxTable(database, properties.store().enabled()), P2pEngineLifecycle.PHASE + 1);
     }
 
     @Bean

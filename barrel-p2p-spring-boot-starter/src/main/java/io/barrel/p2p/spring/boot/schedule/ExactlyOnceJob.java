@@ -1,34 +1,121 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import io.barrel.p2p.internal.client.schedule.RunNotStartedException;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
+import io.barrel.p2p.spring.boot.internal.jdbc.Routing;
+import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
-import org.springframework.transaction.TransactionStatus;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionSystemException;
 
 /** Runs a method in a transaction that first records its occurrence. Commits only if the run is a success. */
-record ExactlyOnceJob(Job method, RunRecords records, RunTransaction transaction) implements Job {
+final class ExactlyOnceJob implements Job {
+
+    private final Job method;
+    private final RunRecords records;
+    private final RunAdmission admission;
+    private final RunTransaction transaction;
+    private final Routing routing;
+
+    ExactlyOnceJob(Job method, RunRecords records, RunAdmission admission, RunTransaction transaction) {
+        this.method = method;
+        this.records = records;
+        this.admission = admission;
+        this.transaction = transaction;
+        this.routing = records.newRouting();
+        // Hibernate's statements cannot be watched.
+        if (!transaction.isJdbc() && (transaction.isMultiTenant() || routing.mayHaveTenants())) {
+            reportMisrouted("If it selects another, its writes still go to the default one.");
+        }
+    }
 
     @Override
     public void run(Occurrence occurrence) throws Exception {
-        RunRecords.Entry entry = records.prepare(occurrence);
-        TransactionStatus status = transaction.manager().getTransaction(transaction.definition());
-        boolean isFirst;
+        RunRecords.Entry entry = null;
+        boolean entered = false;
+        boolean returned = false;
+        admission.setWaiting(true);
         try {
-            isFirst = entry.insert();
-            if (isFirst) {
-                requireNotInterrupted(occurrence);
-                method.run(occurrence);
-                requireNotInterrupted(occurrence);
-                entry.verify();
+            entry = records.prepare(occurrence);
+            try (RunSession session = new RunSession(transaction, records.dataSource())) {
+                BooleanSupplier hasSwitched = routing.watch(session.begin());
+                if (entry.insert()) {
+                    admission.setWaiting(false);
+                    requireNotInterrupted(occurrence);
+                    entered = true;
+                    call(occurrence, session, hasSwitched);
+                    returned = true;
+                    if (session.commit(entry::finish)) {
+                        return;
+                    }
+                }
             }
-        } catch (Throwable failure) {
-            rollBack(status, failure);
+            if (entered) {
+                entry.confirm();
+            } else {
+                entry.skip();
+            }
+        } catch (Exception | Error failure) {
+            if (!entered) {
+                requeueIfTransient(failure);
+            } else if (!returned && entry != null && failure.getSuppressed().length == 0) {
+                // The rollback has succeeded, so the database is there.
+
+                admission.setWaiting(true);
+                withdraw(entry, failure);
+            }
             throw failure;
+        } finally {
+            admission.setWaiting(false);
         }
-        if (isFirst) {
-            transaction.manager().commit(status);
-        } else {
-            transaction.manager().rollback(status);
+    }
+
+    private void call(Occurrence occurrence, RunSession session, BooleanSupplier hasSwitched) throws Exception {
+        AtomicReference<@Nullable RuntimeException> refused = new AtomicReference<>();
+        session.enterApplication(() -> {
+            if (hasSwitched.getAsBoolean()) {
+                RuntimeException e = new InvalidDataAccessApiUsageException(
+                        reportMisrouted("It has selected another in the routing DataSource, so its run fails.") + " "
+                                + RunRecords.TENANT_FIX);
+                refused.set(e);
+                throw e;
+            }
+        });
+        method.run(occurrence);
+        RuntimeException caught = refused.get();
+        if (caught != null) {
+            throw caught;
+        }
+        requireNotInterrupted(occurrence);
+    }
+
+    private String reportMisrouted(String consequence) {
+        String name = String.valueOf(transaction.definition().getName());
+        String cause = name + " has exactlyOnce, so its transaction begins before it is called, on the default tenant. "
+                + consequence;
+        records.reportMisrouted(name, cause);
+        return cause;
+    }
+
+    /** Other failures before the method are errors of configuration, which no wait would mend. */
+    private void requeueIfTransient(Throwable failure) throws RunNotStartedException {
+        if (failure instanceof ConcurrencyFailureException || failure instanceof InterruptedException) {
+            throw new RunNotStartedException(failure);
+        }
+        if (failure instanceof SQLException
+                || failure instanceof DataAccessException
+                || failure instanceof CannotCreateTransactionException
+                || failure instanceof TransactionSystemException) {
+            admission.onFailure(failure);
+            throw new RunNotStartedException(failure);
         }
     }
 
@@ -39,17 +126,13 @@ record ExactlyOnceJob(Job method, RunRecords records, RunTransaction transaction
         }
     }
 
-    private void rollBack(TransactionStatus status, Throwable failure) {
-        // Some drivers close their connection, or the database's file, on a thread that is interrupted.
-        boolean interrupted = Thread.interrupted();
+    private static void withdraw(RunRecords.Entry entry, Throwable failure) {
+        // The run has failed anyway, and an interrupted thread gets no connection.
+        Thread.interrupted();
         try {
-            transaction.manager().rollback(status);
-        } catch (RuntimeException e) {
+            entry.withdraw();
+        } catch (DataAccessException e) {
             failure.addSuppressed(e);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
         }
     }
 }

@@ -3,11 +3,13 @@ package io.barrel.p2p.spring.boot.schedule;
 import io.barrel.p2p.schedule.Job;
 import io.barrel.p2p.schedule.Occurrence;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
+import io.barrel.p2p.spring.boot.internal.jdbc.RunAdmission;
 import io.barrel.p2p.spring.boot.internal.jdbc.RunRecords;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.internal.method.BeanMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.InvocationTargetException;
+import java.util.function.Consumer;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.KotlinDetector;
 
@@ -19,9 +21,11 @@ final class MethodJobs {
     /**
      * The job that calls a method, and throws what it throws.
      *
+     * @param limit applies the admission to its job or topic
      * @throws InvalidMethodException if it cannot run exactly once, and is to
      */
-    static Job of(AnnotatedMethod method, BeanMethod<Occurrence> bound, boolean exactlyOnce) {
+    static Job of(
+            AnnotatedMethod method, BeanMethod<Occurrence> bound, boolean exactlyOnce, Consumer<RunAdmission> limit) {
         Job job = occurrence -> call(bound, occurrence);
         if (!exactlyOnce) {
             return job;
@@ -33,7 +37,10 @@ final class MethodJobs {
                     null);
         }
         RunRecords records = records(method);
-        return new ExactlyOnceJob(job, records, RunTransaction.of(method, records.dataSource()));
+        RunAdmission admission = method.beanFactory().getBean(RunAdmission.class);
+        Job once = new ExactlyOnceJob(job, records, admission, RunTransaction.of(method, records.dataSource()));
+        limit.accept(admission);
+        return once;
     }
 
     private static RunRecords records(AnnotatedMethod method) {

@@ -66,7 +66,7 @@ final class ReminderListenerRegistrar extends MethodRegistrar<ReminderListener> 
                 throw method.invalid("takes a NodeId, but a reminder has no sender", "Remove the parameter.", null);
             }
             BeanMethod<Occurrence> bound = method.bind(arguments.of(method));
-            Job job = MethodJobs.of(method, bound, annotation.exactlyOnce());
+            Job job = MethodJobs.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitTopic(topic));
             Handler other = methods.putIfAbsent(
                     topic, new Handler(bound, job, ScheduledMethod.timeout(method, annotation.timeout())));
             if (other != null) {

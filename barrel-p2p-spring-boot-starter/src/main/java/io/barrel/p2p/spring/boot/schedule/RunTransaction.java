@@ -1,9 +1,11 @@
 package io.barrel.p2p.spring.boot.schedule;
 
+import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.method.AnnotatedMethod;
 import io.barrel.p2p.spring.boot.method.InvalidMethodException;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +53,28 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
             return new RunTransaction(manager, definition);
         }
         throw method.invalid(
-                "has exactlyOnce, but its @Transactional does not use the transaction manager of the DataSource with the table p2p_run",
+                "has exactlyOnce, but its @Transactional does not use the transaction manager of the DataSource with the cluster's tables",
                 "Name that manager in @Transactional, or make it @Primary.",
                 null);
+    }
+
+    /** Whether the manager is one for plain JDBC. */
+    boolean isJdbc() {
+        return targetOf(manager) instanceof DataSourceTransactionManager;
+    }
+
+    /** Whether Hibernate chooses a tenant when the transaction begins. */
+    boolean isMultiTenant() {
+        Object factory = property(targetOf(manager), "getEntityManagerFactory");
+        factory = factory == null ? property(targetOf(manager), "getSessionFactory") : factory;
+        return factory != null
+                && property(factory, "getProperties") instanceof Map<?, ?> settings
+                && (settings.containsKey("hibernate.tenant_identifier_resolver")
+                        || settings.containsKey("hibernate.multi_tenant_connection_provider"));
+    }
+
+    private static Object targetOf(Object manager) {
+        return Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(manager), manager);
     }
 
     private static void requireJoining(AnnotatedMethod method, TransactionAttribute declared) {
@@ -99,8 +120,19 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
                 : beans.getBeanProvider(TransactionManager.class).getIfUnique();
     }
 
-    /** The default manager if it is one of the data source; otherwise the only one that is. */
+    /** The qualified manager, or the default one if it is of the data source; otherwise the only one that is. */
     private static PlatformTransactionManager managerOf(DataSource dataSource, AnnotatedMethod method) {
+        PlatformTransactionManager chosen =
+                method.beanFactory().getBean(Database.class).transactionManager();
+        if (chosen != null) {
+            if (!manages(chosen, dataSource)) {
+                throw method.invalid(
+                        "has exactlyOnce, but the @P2pTransactionManager does not manage the DataSource with the cluster's tables",
+                        "Mark its DataSource @P2pDataSource, or qualify another manager.",
+                        null);
+            }
+            return chosen;
+        }
         if (defaultManager(method.beanFactory()) instanceof PlatformTransactionManager manager
                 && manages(manager, dataSource)) {
             return manager;
@@ -111,19 +143,18 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
                         .toList();
         if (managers.size() != 1) {
             throw method.invalid(
-                    "has exactlyOnce, which needs one transaction manager for the DataSource with the table p2p_run, and there are "
+                    "has exactlyOnce, which needs one transaction manager for the DataSource with the cluster's tables, and there are "
                             + managers.size(),
                     managers.isEmpty()
                             ? "Define a JdbcTransactionManager or a JpaTransactionManager for it."
-                            : "Name one in @Transactional, or make one @Primary.",
+                            : "Name one in @Transactional, or mark one @P2pTransactionManager or @Primary.",
                     null);
         }
         return managers.get(0);
     }
 
     private static boolean manages(PlatformTransactionManager manager, DataSource dataSource) {
-        DataSource managed =
-                dataSourceOf(Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(manager), manager));
+        DataSource managed = dataSourceOf(targetOf(manager));
         return managed != null
                 && TransactionSynchronizationUtils.unwrapResourceIfNecessary(managed)
                         .equals(TransactionSynchronizationUtils.unwrapResourceIfNecessary(dataSource));
@@ -134,11 +165,15 @@ record RunTransaction(PlatformTransactionManager manager, TransactionDefinition 
         if (manager instanceof DataSourceTransactionManager jdbc) {
             return jdbc.getDataSource();
         }
-        Method getter = ClassUtils.getMethodIfAvailable(manager.getClass(), "getDataSource");
+        return property(manager, "getDataSource") instanceof DataSource managed ? managed : null;
+    }
+
+    private static @Nullable Object property(Object bean, String getterName) {
+        Method getter = ClassUtils.getMethodIfAvailable(bean.getClass(), getterName);
         if (getter == null) {
             return null;
         }
         ReflectionUtils.makeAccessible(getter);
-        return ReflectionUtils.invokeMethod(getter, manager) instanceof DataSource managed ? managed : null;
+        return ReflectionUtils.invokeMethod(getter, bean);
     }
 }

@@ -58,7 +58,11 @@ record ScheduledMethod(String name, Recurrence recurrence, JobOptions options, B
         JobOptions options = options(method, annotation);
         BeanMethod<Occurrence> bound = bind(method);
         return new ScheduledMethod(
-                name, recurrence, options, bound, MethodJobs.of(method, bound, annotation.exactlyOnce()));
+                name,
+                recurrence,
+                options,
+                bound,
+                MethodJobs.of(method, bound, annotation.exactlyOnce(), runs -> runs.limitJob(name)));
     }
 
     private static void requireNoConflictingAnnotation(AnnotatedMethod method) {

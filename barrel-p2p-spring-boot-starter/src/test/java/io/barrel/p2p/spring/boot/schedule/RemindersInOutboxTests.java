@@ -63,7 +63,7 @@ class RemindersInOutboxTests {
     private final InMemoryCluster cluster = TestCluster.inMemory(2);
     private final HikariDataSource pool = new HikariDataSource();
     private final Database database = new Database(pool, () -> "shop");
-    private final OutboxTable table = new OutboxTable(database);
+    private final OutboxTable table = new OutboxTable(database, false);
     private final TransactionTemplate transaction = with(TransactionDefinition.PROPAGATION_REQUIRED);
     private final List<String> fired = new CopyOnWriteArrayList<>();
     private final App a = new App(cluster.node(0));
@@ -477,6 +477,24 @@ class RemindersInOutboxTests {
 
         assertThat(firedInTheEnd()).containsExactlyInAnyOrder("foreign", "read-only");
         assertThat(output).containsOnlyOnce("is read-only").containsOnlyOnce("is not a local transaction");
+    }
+
+    @Test
+    void transactionInATenantsDatabaseWritesNoRowAndWarnsOnce(CapturedOutput output) {
+        DriverManagerDataSource routing = new DriverManagerDataSource(pool.getJdbcUrl());
+        OutboxTable routed = new OutboxTable(new Database(routing, () -> "shop"), false);
+        ReminderOutbox outbox = new ReminderOutbox(new OutboxRelay(a.node.p2p(), routed, 0), routing);
+        assertThat(routed.read(null)).isEmpty();
+        routing.setUrl(TestDatabase.H2.newDatabase());
+
+        for (String name : List.of("a", "b")) {
+            new TransactionTemplate(new DataSourceTransactionManager(routing))
+                    .executeWithoutResult(status ->
+                            assertThat(outbox.schedule(TOPIC, name, SOON)).isEmpty());
+        }
+
+        assertThat(output).containsOnlyOnce("is routed to another database");
+        assertThat(outbox.misrouted()).contains("tenant");
     }
 
     @Test

@@ -30,6 +30,13 @@ public final class ClusterAdmission {
 
     /** Waits for the answer to a node that has just started, and throws an {@link IllegalStateException} if it is refused. */
     public void require() {
+        if (!await()) {
+            throw new IllegalStateException(NodeRegistry.REFUSED);
+        }
+    }
+
+    /** Waits in the same way, and returns whether the node is admitted. */
+    boolean await() {
         try {
             if (expected && decided.getCount() > 0 && !decided.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 expected = false;
@@ -38,8 +45,6 @@ public final class ClusterAdmission {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted while this node joined its cluster", e);
         }
-        if (refused) {
-            throw new IllegalStateException(NodeRegistry.REFUSED);
-        }
+        return !refused;
     }
 }

@@ -5,6 +5,7 @@ import io.barrel.p2p.schedule.Occurrence;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.UUID;
 
 /**
  * The key of a row of {@code p2p_run}: a SHA-256 digest, which fits every index and depends on no collation. Nodes of all
@@ -42,6 +43,12 @@ final class RunKey {
             digest.update(occurrence.payload());
         }
         return new RunKey(digest.digest(), occurrence.id(), "");
+    }
+
+    /** A row that tests whether the table can be written. */
+    static RunKey ofProbe() {
+        return new RunKey(
+                Sha256.newDigest().digest(UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8)), "probe", "");
     }
 
     /** No name has a control character, so the fields cannot run into each other. */

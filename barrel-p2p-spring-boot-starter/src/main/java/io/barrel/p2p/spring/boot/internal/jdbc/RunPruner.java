@@ -61,7 +61,7 @@ public final class RunPruner implements SmartLifecycle {
         } catch (DataAccessException e) {
             log.atWarn()
                     .log(
-                            "Expired rows of p2p_run stay for another hour: {}",
+                            "Expired records of runs stay for another hour: {}",
                             e.getMostSpecificCause().getMessage());
             return false;
         }

@@ -6,30 +6,40 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
-import org.springframework.dao.TransientDataAccessException;
+import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Records the occurrences of methods with {@code exactlyOnce} in the table {@code p2p_run}. Any thread. */
 public final class RunRecords implements MeterBinder {
 
-    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.RunRecords");
+    static final String LOGGER = "io.barrel.p2p.spring.boot.jdbc.RunRecords";
+
+    private static final Logger log = LoggerFactory.getLogger(LOGGER);
+
+    /** What to do about a method that needs a tenant. */
+    public static final String TENANT_FIX =
+            "Remove exactlyOnce from a method that selects a tenant, and store Occurrence.id() under a unique key in the tenant's transaction.";
 
     /** An interrupt does not end a statement, and an interrupted run has this long to return. */
     private static final Duration LOCK_WAIT = Duration.ofSeconds(10);
 
+    private final Database database;
     private final DataSource dataSource;
     private final RunTable table;
     private final Scope scope;
     private final LongAdder duplicates = new LongAdder();
+    private final Map<String, String> misrouted = new ConcurrentHashMap<>();
 
     /**
      * What this node has done since the application started.
@@ -52,6 +62,7 @@ public final class RunRecords implements MeterBinder {
         this.dataSource = database.dataSource() instanceof TransactionAwareDataSourceProxy proxy
                 ? Objects.requireNonNull(proxy.getTargetDataSource())
                 : database.dataSource();
+        this.database = database;
         this.scope = scope;
         this.table = table;
     }
@@ -64,6 +75,30 @@ public final class RunRecords implements MeterBinder {
     /** Needs no statement. */
     public Status status() {
         return new Status(duplicates.sum());
+    }
+
+    /** Examines the data source for one method. Needs a connection. */
+    public Routing newRouting() {
+        return new Routing(dataSource, database.dialect());
+    }
+
+    /** Reports once that the transaction of a method cannot follow its tenant. */
+    public void reportMisrouted(String method, String cause) {
+        if (misrouted.putIfAbsent(method, cause) == null) {
+            log.atWarn().log("{} {}", cause, TENANT_FIX);
+        }
+    }
+
+    /** The causes that were reported, by method. */
+    public Map<String, String> misrouted() {
+        return Map.copyOf(misrouted);
+    }
+
+    /** Throws unless the table can be written. */
+    void probe() {
+        RunKey key = RunKey.ofProbe();
+        table.insertOrGetScope(key);
+        table.delete(key, 0);
     }
 
     /** Prepares the record of an attempt. Called before its transaction begins: for a job, it uses a connection. */
@@ -97,7 +132,7 @@ public final class RunRecords implements MeterBinder {
                 .register(registry);
     }
 
-    /** The record of one attempt. Used in its transaction. */
+    /** The record of one attempt. */
     public final class Entry {
 
         private final RunKey key;
@@ -111,36 +146,46 @@ public final class RunRecords implements MeterBinder {
          * Inserts it. If another run of the occurrence has an open transaction, waits for the result.
          *
          * @return false if another run has committed; then the transaction must be rolled back
-         * @throws RuntimeException if it is not known whether one will
+         * @throws ConcurrencyFailureException if it is not known whether one will
          */
         public boolean insert() {
-            if (!TransactionSynchronizationManager.hasResource(dataSource)) {
-                throw new IllegalStateException("The transaction manager does not share its JDBC connection, so "
-                        + key.text() + " cannot be recorded in its transaction. With JPA, set a JpaDialect that does");
-            }
             try {
-                if (table.insert(key, writer)) {
-                    return true;
-                }
-            } catch (TransientDataAccessException e) {
-                throw new IllegalStateException(
-                        "Could not record " + key.text()
-                                + " in p2p_run: another run of it may have an open transaction",
-                        e);
+                return table.insert(key, writer);
+            } catch (ConcurrencyFailureException | QueryTimeoutException e) {
+                String message = "Could not record " + key.text()
+                        + database.sql(" in p2p_run: another run of it may have an open transaction");
+                log.atWarn().log("{}", message);
+                throw new ConcurrencyFailureException(message, e);
             }
+        }
+
+        /** Throws unless the committed record is durable. Called outside the transaction. */
+        public void confirm() {
+            if (!table.confirm(key)) {
+                throw new ConcurrencyFailureException("The record of " + key.text() + " was withdrawn");
+            }
+        }
+
+        /** Accepts the record of another run, if it can be confirmed. */
+        public void skip() {
+            confirm();
             duplicates.increment();
-            log.atInfo().log("{} is skipped: p2p_run shows that it has run already", key.text());
-            return false;
+            log.atInfo().log("{} is skipped: {} shows that it has run already", key.text(), database.sql("p2p_run"));
+        }
+
+        /** Deletes it in case that a method has committed it and then failed. Called after the rollback. */
+        public void withdraw() {
+            table.delete(key, writer);
         }
 
         /**
-         * Checks that a commit would include it.
+         * Marks it as finished, and checks that a commit would include it.
          *
          * @throws IllegalStateException if the database has ended the transaction
          */
-        public void verify() {
+        public void finish() {
             try {
-                if (!table.isPending(key, writer)) {
+                if (!table.finish(key, writer)) {
                     throw aborted(null);
                 }
             } catch (DataAccessException e) {

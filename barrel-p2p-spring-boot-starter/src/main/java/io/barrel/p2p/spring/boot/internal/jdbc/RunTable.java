@@ -14,6 +14,12 @@ final class RunTable {
     /** The most rows that one statement deletes. */
     static final int BATCH = 500;
 
+    /**
+     * The occurrence of a row until its method has returned. Except in PostgreSQL, statements such as {@code truncate}
+     * commit the row before that. Nodes of 1538250 take every row as finished.
+     */
+    private static final String UNFINISHED = "unfinished";
+
     private final Database database;
     private final Duration retention;
     private final Duration lockWait;
@@ -34,7 +40,7 @@ final class RunTable {
      * Inserts a row in the transaction of the calling thread.
      *
      * @param writer tells this row from one that another transaction writes
-     * @return false if the key is committed already; then the transaction must be rolled back
+     * @return false if a finished row with the key is committed; then the transaction must be rolled back
      */
     boolean insert(RunKey key, long writer) {
         JdbcTemplate jdbc = database.transactional();
@@ -42,14 +48,24 @@ final class RunTable {
         if (database.dialect() != Dialect.H2) {
             jdbc.setQueryTimeout((int) lockWait.toSeconds());
         }
-        return insert(jdbc, key, writer);
+
+        if (database.dialect() == Dialect.POSTGRESQL) {
+            return insert(jdbc, key, key.text(), writer);
+        }
+        String takeOver = database.sql(
+                "update p2p_run set writer = ?, expires_at = %s + ? where cluster_name = ? and run_key = ? and occurrence = ?"
+                        .formatted(database.dialect().now()));
+        return insert(jdbc, key, UNFINISHED, writer)
+                || jdbc.update(takeOver, writer, retention.toMillis(), database.cluster(), key.digest(), UNFINISHED)
+                        > 0;
     }
 
-    private boolean insert(JdbcTemplate jdbc, RunKey key, long writer) {
-        String sql = "insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
-                + " values (?, ?, ?, ?, ?, " + database.dialect().now() + " + ?)";
+    private boolean insert(JdbcTemplate jdbc, RunKey key, String text, long writer) {
+        String sql =
+                database.sql("insert into p2p_run (cluster_name, run_key, occurrence, scope_name, writer, expires_at)"
+                        + " values (?, ?, ?, ?, ?, " + database.dialect().now() + " + ?)");
         try {
-            jdbc.update(sql, database.cluster(), key.digest(), key.text(), key.scope(), writer, retention.toMillis());
+            jdbc.update(sql, database.cluster(), key.digest(), text, key.scope(), writer, retention.toMillis());
             return true;
         } catch (DuplicateKeyException e) {
             return false;
@@ -57,25 +73,42 @@ final class RunTable {
     }
 
     /**
-     * Whether the transaction of the calling thread still has the row that it inserted. After a failed statement,
-     * PostgreSQL turns the commit into a rollback without an error; after a deadlock, the others go on in a new
+     * Finishes the row that the transaction of the calling thread has inserted; false if it no longer has it. After a failed
+     * statement, PostgreSQL turns the commit into a rollback without an error; after a deadlock, the others go on in a new
      * transaction.
      */
-    boolean isPending(RunKey key, long writer) {
+    boolean finish(RunKey key, long writer) {
         JdbcTemplate jdbc = database.transactional();
         if (database.dialect() == Dialect.POSTGRESQL) {
             // Any statement fails then. One that reads the table would make serializable runs conflict with each other.
             jdbc.execute("select 1");
             return true;
         }
-        String sql = "select 1 from p2p_run where cluster_name = ? and run_key = ? and writer = ?";
-        return !jdbc.queryForList(sql, database.cluster(), key.digest(), writer).isEmpty();
+        String sql =
+                database.sql("update p2p_run set occurrence = ? where cluster_name = ? and run_key = ? and writer = ?");
+        return jdbc.update(sql, key.text(), database.cluster(), key.digest(), writer) > 0;
+    }
+
+    /**
+     * Whether a finished row is durable. A commit whose wait for a synchronous standby was cancelled is visible, and may
+     * still be lost. It is replicated once a later write is.
+     */
+    boolean confirm(RunKey key) {
+        String sql = database.sql(
+                "update p2p_run set expires_at = expires_at + 1 where cluster_name = ? and run_key = ? and occurrence <> ?");
+        return database.autoCommit(jdbc -> jdbc.update(sql, database.cluster(), key.digest(), UNFINISHED)) > 0;
+    }
+
+    /** Deletes the committed row of a writer, if there is one. */
+    void delete(RunKey key, long writer) {
+        String sql = database.sql("delete from p2p_run where cluster_name = ? and run_key = ? and writer = ?");
+        database.autoCommit(jdbc -> jdbc.update(sql, database.cluster(), key.digest(), writer));
     }
 
     /** Commits a row at once unless its key exists, and returns the scope of the row that was first. */
     String insertOrGetScope(RunKey key) {
-        String sql = "select scope_name from p2p_run where cluster_name = ? and run_key = ?";
-        return database.autoCommit(jdbc -> insert(jdbc, key, 0)
+        String sql = database.sql("select scope_name from p2p_run where cluster_name = ? and run_key = ?");
+        return database.autoCommit(jdbc -> insert(jdbc, key, key.text(), 0)
                 ? key.scope()
                 : Objects.requireNonNull(jdbc.queryForObject(sql, String.class, database.cluster(), key.digest())));
     }
@@ -86,12 +119,17 @@ final class RunTable {
      */
     int deleteExpired() {
         // In a subquery the time is a constant, for which PostgreSQL uses the index.
-        String expired = " where cluster_name = ? and expires_at < (select "
-                + database.dialect().now() + ")";
-        String select = "select run_key from p2p_run" + expired + " order by expires_at limit " + BATCH;
-        String delete = database.dialect() == Dialect.MYSQL
-                ? "delete p2p_run from p2p_run force index (primary)"
-                : "delete from p2p_run";
+        String now = "(select " + database.dialect().now() + ")";
+        String select = database.sql(
+                "select run_key from p2p_run where cluster_name = ? and expires_at < %s order by expires_at limit %s"
+                        .formatted(now, BATCH));
+        String delete = database.sql(
+                switch (database.dialect()) {
+                    case MYSQL ->
+                        "delete p2p_run from p2p_run force index (primary) where cluster_name = ? and expires_at < %s and run_key in (%s)";
+                    case POSTGRESQL, H2 ->
+                        "delete from p2p_run where cluster_name = ? and expires_at < %s and run_key in (%s)";
+                });
         return database.autoCommit(jdbc -> {
             List<byte[]> keys = jdbc.query(select, (row, index) -> row.getBytes(1), database.cluster());
             if (keys.isEmpty()) {
@@ -100,7 +138,7 @@ final class RunTable {
             List<Object> arguments = new ArrayList<>(List.of(database.cluster()));
             arguments.addAll(keys);
             String marks = String.join(", ", Collections.nCopies(keys.size(), "?"));
-            return jdbc.update(delete + expired + " and run_key in (" + marks + ")", arguments.toArray());
+            return jdbc.update(delete.formatted(now, marks), arguments.toArray());
         });
     }
 }

@@ -61,12 +61,12 @@ final class OutboxDrain {
     private void apply(List<Row> page) {
         List<CompletableFuture<Applied>> results =
                 page.stream().map(row -> reminders.apply(row.entry())).toList();
-        List<String> ids = new ArrayList<>();
+        List<Row> rows = new ArrayList<>();
         List<CompletableFuture<Applied>> applied = new ArrayList<>();
         for (int i = 0; i < page.size(); i++) {
             try {
                 recovered += reminders.await(results.get(i), TIMEOUT).isNew() ? 1 : 0;
-                ids.add(page.get(i).id());
+                rows.add(page.get(i));
                 applied.add(results.get(i));
             } catch (IllegalArgumentException e) {
                 skipped++;
@@ -74,15 +74,15 @@ final class OutboxDrain {
             }
         }
         if (!deletes || failure != null) {
-            kept += ids.size();
+            kept += rows.size();
             return;
         }
         try {
             reminders.await(reminders.whenStored(applied), TIMEOUT);
-            table.delete(ids);
+            kept += table.delete(rows);
         } catch (RuntimeException e) {
             failure = e;
-            kept += ids.size();
+            kept += rows.size();
         }
     }
 }

@@ -10,6 +10,7 @@ import io.barrel.p2p.internal.client.schedule.PreparedReminders;
 import io.barrel.p2p.internal.client.schedule.PreparedReminders.Applied;
 import io.barrel.p2p.internal.client.schedule.RemindersClient;
 import io.barrel.p2p.spring.boot.internal.jdbc.OutboxTable;
+import io.barrel.p2p.spring.boot.internal.jdbc.OutboxTable.Row;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -58,8 +59,8 @@ public final class OutboxRelay implements SmartLifecycle {
     private final int phase;
     private final DelayScheduler thread = new DelayScheduler("barrel-p2p-outbox");
 
-    /** The rows of this node that are to be deleted, by id. */
-    private final Map<String, CompletableFuture<Applied>> committed = new ConcurrentHashMap<>();
+    /** The rows of this node that are to be deleted. */
+    private final Map<Row, CompletableFuture<Applied>> committed = new ConcurrentHashMap<>();
 
     private final AtomicBoolean flushing = new AtomicBoolean();
 
@@ -112,7 +113,7 @@ public final class OutboxRelay implements SmartLifecycle {
             return last.message();
         }
         int rows = skipped;
-        return rows == 0 ? null : "Rows of p2p_outbox that cannot be applied: " + rows + ".";
+        return rows == 0 ? null : "Rows of " + table.name() + " that cannot be applied: " + rows + ".";
     }
 
     /** Applies all rows, and only then lets the node fire reminders. Throws if the table cannot be read. */
@@ -132,9 +133,9 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /** A transaction of this node has committed a row, whose entry is being applied. Any thread. */
-    void onCommitted(String id, CompletableFuture<Applied> applied) {
+    void onCommitted(Row row, CompletableFuture<Applied> applied) {
         if (committed.size() < MAX_COMMITTED) {
-            committed.put(id, applied);
+            committed.put(row, applied);
             flushSoon();
         } else {
             left.incrementAndGet();
@@ -154,7 +155,7 @@ public final class OutboxRelay implements SmartLifecycle {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the stage handles the failure
     private void flush() {
-        Map<String, CompletableFuture<Applied>> batch = Map.copyOf(committed);
+        Map<Row, CompletableFuture<Applied>> batch = Map.copyOf(committed);
         reminders
                 .whenStored(batch.values())
                 .whenComplete((stored, failure) -> later(
@@ -170,16 +171,20 @@ public final class OutboxRelay implements SmartLifecycle {
                         0));
     }
 
-    private void delete(Map<String, ?> batch) {
+    private void delete(Map<Row, ?> batch) {
         try {
-            table.delete(List.copyOf(batch.keySet()));
+            int kept = table.delete(List.copyOf(batch.keySet()));
+            left.addAndGet(kept);
             batch.keySet().forEach(committed::remove);
+            if (kept > 0) {
+                drainWithin(retryMillis);
+            }
         } catch (RuntimeException e) {
             leave(batch, e);
         }
     }
 
-    private void leave(Map<String, ?> batch, Throwable failure) {
+    private void leave(Map<Row, ?> batch, Throwable failure) {
         left.addAndGet(batch.size());
         batch.keySet().forEach(committed::remove);
         onFailure(failure);
@@ -219,14 +224,15 @@ public final class OutboxRelay implements SmartLifecycle {
     /** A drain has ended that has covered that many of the rows that were known to be left. */
     private void onDrained(OutboxDrain drain, int covered) {
         if (drain.recovered > 0) {
-            log.atInfo().log("Applied {} rows that were left in p2p_outbox", drain.recovered);
+            log.atInfo().log("Applied {} rows that were left in {}", drain.recovered, table.name());
         }
         if (drain.skipped > 0 && drain.skipped != skipped) {
             log.atError()
                     .log(
-                            "{} rows of p2p_outbox cannot be applied, and stay there. One has the id {}. A row from"
+                            "{} rows of {} cannot be applied, and stay there. One has the id {}. A row from"
                                     + " a clock that was ahead is applied when it is due; delete a damaged row",
                             drain.skipped,
+                            table.name(),
                             LogSafeText.of(drain.skippedExample));
         }
         recovered.addAndGet(drain.recovered);
@@ -256,7 +262,7 @@ public final class OutboxRelay implements SmartLifecycle {
         failures.incrementAndGet();
         if (!failing) {
             failing = true;
-            log.atWarn().log("Cannot drain p2p_outbox; its rows stay, and are retried: {}", message);
+            log.atWarn().log("Cannot drain {}; its rows stay, and are retried: {}", table.name(), message);
         }
     }
 
@@ -276,7 +282,7 @@ public final class OutboxRelay implements SmartLifecycle {
         }
         subscriptions.forEach(Subscription::close);
         client.pauseHandlers();
-        Map<String, CompletableFuture<Applied>> batch = Map.copyOf(committed);
+        Map<Row, CompletableFuture<Applied>> batch = Map.copyOf(committed);
         try {
             if (!batch.isEmpty()) {
                 reminders.await(reminders.whenStored(batch.values()), STOP_TIMEOUT);

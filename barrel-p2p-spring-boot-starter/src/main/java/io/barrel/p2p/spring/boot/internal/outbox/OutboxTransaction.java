@@ -156,7 +156,7 @@ final class OutboxTransaction implements TransactionSynchronization {
             } else if (call.hasRow && status == STATUS_UNKNOWN) {
                 call.result.completeExceptionally(
                         new IllegalStateException("It is not known whether the transaction was"
-                                + " committed. If it was, its row in p2p_outbox will " + call.change.what()));
+                                + " committed. If it was, its row in the outbox will " + call.change.what()));
             } else {
                 withdrawFromOuterTransaction(call);
                 call.result.completeExceptionally(new CancellationException(
@@ -190,7 +190,7 @@ final class OutboxTransaction implements TransactionSynchronization {
                             call.change.what());
         }
         CompletableFuture<Applied> applied = reminders.apply(call.change, call.prepared);
-        relay.onCommitted(call.id, applied);
+        relay.onCommitted(new OutboxTable.Row(call.id, call.prepared.entry()), applied);
         (isDurable ? applied : reminders.whenStored(List.of(applied)))
                 .thenCompose(done -> reminders.whenCopied(call.change))
                 .whenComplete((done, failure) -> {
@@ -206,7 +206,7 @@ final class OutboxTransaction implements TransactionSynchronization {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         String message = "The transaction was committed, but this node could not " + call.change.what()
-                + (isLeftInTable ? ". Its row stays in p2p_outbox, and takes effect later" : "");
+                + (isLeftInTable ? ". Its row stays in the outbox, and takes effect later" : "");
         log.atWarn().setCause(cause).log("{}", message);
         call.result.completeExceptionally(isLeftInTable ? new IllegalStateException(message, cause) : cause);
     }

@@ -24,7 +24,12 @@ public final class ReminderOutbox {
     private static final Logger log = LoggerFactory.getLogger(LOGGER);
 
     private static final String READ_ONLY = "is read-only";
-    private static final String FOREIGN = "is not a local transaction of the DataSource that has p2p_outbox";
+    private static final String FOREIGN = "is not a local transaction of the DataSource that has the outbox";
+    private static final String ROUTED = "is routed to another database than that with the outbox, such as a tenant's";
+
+    /** What to do about a call that bypasses the outbox. */
+    public static final String FIX =
+            "Make it in a read-write transaction of the database with the cluster's tables, or call schedule before the commit and let the listener check that it happened.";
 
     private final OutboxRelay relay;
     private final DataSourceTransactions transactions;
@@ -36,6 +41,14 @@ public final class ReminderOutbox {
     public ReminderOutbox(OutboxRelay relay, DataSource dataSource) {
         this.relay = relay;
         this.transactions = new DataSourceTransactions(dataSource);
+    }
+
+    /** Why calls of tenants have bypassed the outbox; null if none has. */
+    public @Nullable String misrouted() {
+        return warned.contains(ROUTED)
+                ? "A reminder is lost if the process dies right after its commit, because the transaction " + ROUTED
+                        + "."
+                : null;
     }
 
     /** Schedules a reminder with the commit; empty if there is no transaction that can take the row. */
@@ -65,6 +78,10 @@ public final class ReminderOutbox {
             warnAfterCommit(change, readOnly ? READ_ONLY : FOREIGN);
             return null;
         }
+        if (!relay.table().isInTransactionDatabase()) {
+            warnAfterCommit(change, ROUTED);
+            return null;
+        }
         OutboxTransaction transaction = new OutboxTransaction(relay);
         TransactionSynchronizationManager.registerSynchronization(transaction);
         return transaction;
@@ -83,10 +100,10 @@ public final class ReminderOutbox {
                             .addKeyValue("topic", change.topic())
                             .log(
                                     "The call to {} is not in the outbox, because its transaction {}: it is lost if the"
-                                            + " process dies right after the commit. Make it in a read-write"
-                                            + " transaction of the primary DataSource. This is logged once",
+                                            + " process dies right after the commit. {} This is logged once",
                                     change.what(),
-                                    reason);
+                                    reason,
+                                    FIX);
                 }
             }
         });

@@ -15,6 +15,7 @@ const TITLES = {
     member_suspected: "Member suspected",
     store_failing: "Store fails",
     database_failing: "Database fails",
+    database_routing: "Routed to a tenant",
     database_diverged: "Database was restored or replaced",
     database_copied: "Database is a copy",
     database_shared: "Tables are shared",

@@ -153,13 +153,15 @@ abstract class RunRecordsContract {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void secondRunWaitsForTheResultOfTheFirst(boolean commits) {
-        TransactionStatus first = begin(records.prepare(TICK));
+        RunRecords.Entry entry = records.prepare(TICK);
+        TransactionStatus first = begin(entry);
         Future<Boolean> second = otherNode.submit(() -> run(records, TICK));
         await().pollDelay(Duration.ofMillis(100))
                 .until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 2);
         assertThat(second).isNotDone();
 
         if (commits) {
+            entry.finish();
             manager.commit(first);
         } else {
             manager.rollback(first);
@@ -206,17 +208,10 @@ abstract class RunRecordsContract {
                         .succeedsWithin(PATIENCE)
                         .isEqualTo(true);
             }
-            assertThatIllegalStateException().isThrownBy(entry::verify).withMessageContaining("was aborted");
+            assertThatIllegalStateException().isThrownBy(entry::finish).withMessageContaining("was aborted");
         } finally {
             manager.rollback(status);
         }
-    }
-
-    @Test
-    void recordIsNotWrittenOutsideATransaction() {
-        assertThatIllegalStateException()
-                .isThrownBy(records.prepare(TICK)::insert)
-                .withMessageContaining("does not share");
     }
 
     @Test
@@ -265,13 +260,17 @@ abstract class RunRecordsContract {
     /** Whether the method would be called. */
     private boolean run(RunRecords node, Occurrence occurrence) {
         RunRecords.Entry entry = node.prepare(occurrence);
-        return new TransactionTemplate(manager).execute(status -> {
+        boolean isFirst = new TransactionTemplate(manager).execute(status -> {
             if (!entry.insert()) {
                 status.setRollbackOnly();
                 return false;
             }
-            entry.verify();
+            entry.finish();
             return true;
         });
+        if (!isFirst) {
+            entry.skip();
+        }
+        return isFirst;
     }
 }

@@ -1,0 +1,162 @@
+package io.barrel.p2p.spring.boot.internal.jdbc;
+
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Tells whether a data source leads to a tenant: a writable database or schema other than that of the tables. Any thread. */
+public final class Routing {
+
+    private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);
+
+    /** Parameters of a URL that do not choose the database. Others may, as with a socket factory. */
+    private static final Pattern SESSION_PARAMETER =
+            Pattern.compile("&(user|password|currentSchema|ApplicationName)=[^&]*");
+
+    /** Classes whose {@code getConnection} routes by no rule of its own. */
+    private static final Pattern KNOWN = Pattern.compile("(org\\.springframework|org\\.apache|com\\.zaxxer)\\..*");
+
+    /** Any other class must be asked for a second connection, which is too slow for each statement. */
+    private static final int SAMPLES = 100;
+
+    private static final Method TARGET = Objects.requireNonNull(
+            ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineTargetDataSource"));
+
+    private final DataSource dataSource;
+    private final Dialect dialect;
+    private final @Nullable AbstractRoutingDataSource router;
+    private final String home;
+    private final AtomicInteger samples;
+
+    /** Needs a connection, and a thread without a tenant. */
+    Routing(DataSource dataSource, Dialect dialect) {
+        this.dataSource = dataSource;
+        this.dialect = dialect;
+        this.router = routerOf(dataSource);
+        this.samples = new AtomicInteger(isKnown(dataSource) || RunAdmission.maxRuns(dataSource) == 1 ? 0 : SAMPLES);
+        try (Connection connection = dataSource.getConnection()) {
+            this.home = location(connection);
+        } catch (SQLException e) {
+            throw new CannotGetJdbcConnectionException("exactlyOnce needs the database at the start", e);
+        }
+        ReflectionUtils.makeAccessible(TARGET);
+    }
+
+    private static @Nullable AbstractRoutingDataSource routerOf(DataSource dataSource) {
+        try {
+            return dataSource.unwrap(AbstractRoutingDataSource.class);
+        } catch (SQLException | RuntimeException e) {
+            log.atTrace().setCause(e).log("The DataSource is no AbstractRoutingDataSource");
+            return null;
+        }
+    }
+
+    private static boolean isKnown(DataSource dataSource) {
+        Method getter = ClassUtils.getMethodIfAvailable(dataSource.getClass(), "getConnection");
+        DataSource target = dataSource instanceof DelegatingDataSource proxy ? proxy.getTargetDataSource() : null;
+        return getter != null
+                && KNOWN.matcher(getter.getDeclaringClass().getName()).matches()
+                && (target == null || isKnown(target));
+    }
+
+    /** Identifies the server and the database that a connection was opened for. Needs no round trip. */
+    static String url(Connection connection) throws SQLException {
+        return SESSION_PARAMETER
+                .matcher(String.valueOf(connection.getMetaData().getURL()).replace('?', '&'))
+                .replaceAll("");
+    }
+
+    private static String location(Connection connection) throws SQLException {
+        return url(connection) + " " + connection.getCatalog() + " " + connection.getSchema();
+    }
+
+    private DataSource target() {
+        return router == null
+                ? dataSource
+                : (DataSource) Objects.requireNonNull(ReflectionUtils.invokeMethod(TARGET, router));
+    }
+
+    /** Returns a test of whether the calling thread has since selected a tenant that its transaction is not on. */
+    public BooleanSupplier watch(Connection transaction) {
+        AtomicReference<DataSource> accepted = new AtomicReference<>(target());
+        return () -> {
+            DataSource target = target();
+            if (target.equals(accepted.get()) && samples.get() <= 0) {
+                return false;
+            }
+            try {
+                String tenant = tenantOf(dataSource);
+                if (tenant != null && !tenant.equals(location(transaction))) {
+                    samples.set(Integer.MAX_VALUE);
+                    return true;
+                }
+            } catch (SQLException e) {
+                throw new CannotGetJdbcConnectionException("Cannot tell which tenant the method has selected", e);
+            }
+            samples.updateAndGet(left -> Math.max(0, left - 1));
+            accepted.set(target);
+            return false;
+        };
+    }
+
+    /** Whether a router has a tenant among its targets, or declares none. Called outside a transaction. */
+    public boolean mayHaveTenants() {
+        if (router == null) {
+            return false;
+        }
+        TransactionSynchronizationManager.setCurrentTransactionReadOnly(true);
+        try {
+            DataSource forReads = target();
+            for (DataSource target : router.getResolvedDataSources().values()) {
+                if (!target.equals(forReads) && tenantOf(target) != null) {
+                    return true;
+                }
+            }
+            return router.getResolvedDataSources().isEmpty();
+        } catch (SQLException | RuntimeException e) {
+            log.atDebug().setCause(e).log("A target of the DataSource cannot be examined");
+            return true;
+        } finally {
+            TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+        }
+    }
+
+    /** Where a source leads now; null if to the tables, or to a read replica. */
+    private @Nullable String tenantOf(DataSource source) throws SQLException {
+        String readOnly = switch (dialect) {
+            case POSTGRESQL -> "select current_setting('transaction_read_only') = 'on'";
+            case MYSQL -> "select @@read_only or @@innodb_read_only";
+            case H2 -> "select readonly()";
+        };
+        try (Connection connection = source.getConnection();
+                Statement statement = connection.createStatement()) {
+            NetworkTimeout timeout = new NetworkTimeout(connection);
+            timeout.apply();
+            try (ResultSet result = statement.executeQuery(readOnly)) {
+                String location = location(connection);
+                return location.equals(home) || connection.isReadOnly() || (result.next() && result.getBoolean(1))
+                        ? null
+                        : location;
+            } finally {
+                timeout.restore();
+            }
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.barrel.p2p.spring.boot.internal.jdbc;
+
+import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
+import io.barrel.p2p.internal.state.task.RunLimit;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Tells the node how many runs with {@code exactlyOnce} it may begin: as many as the pool can spare, and none from a
+ * failure of the database until it takes a write again. Any thread.
+ */
+public final class RunAdmission implements AutoCloseable {
+
+    /** The known pools, and the getters of their sizes. */
+    public static final Map<String, String> POOLS = Map.of(
+            "com.zaxxer.hikari.HikariDataSource", "getMaximumPoolSize",
+            "org.apache.commons.dbcp2.BasicDataSource", "getMaxTotal",
+            "org.apache.tomcat.jdbc.pool.DataSource", "getMaxActive",
+            "oracle.ucp.jdbc.PoolDataSource", "getMaxPoolSize");
+
+    private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);
+
+    /** Two connections for the store and the leases, and two for the application. */
+    private static final int RESERVED = 4;
+
+    /** How long a stop waits for a run to get its connection. */
+    private static final long STOP_MILLIS = 1_000;
+
+    private static final long PROBE_MILLIS = 2_000;
+
+    private final RunRecords records;
+    private final Consumer<RunLimit> node;
+    private final DelayScheduler thread = new DelayScheduler("barrel-p2p-jdbc-probe");
+    private final Set<String> jobs = new HashSet<>();
+    private final Set<String> topics = new HashSet<>();
+    private final Set<Thread> waiting = new HashSet<>();
+    private int max;
+    private boolean closed;
+    private volatile @Nullable String failure;
+
+    public RunAdmission(RunRecords records, Consumer<RunLimit> node) {
+        this.records = records;
+        this.node = node;
+    }
+
+    public synchronized void limitJob(String job) {
+        add(jobs, job);
+    }
+
+    public synchronized void limitTopic(String topic) {
+        add(topics, topic);
+    }
+
+    private void add(Set<String> names, String name) {
+        names.add(name);
+        max = maxRuns(records.dataSource());
+        publish();
+    }
+
+    /** At most half of the pool, because a run may take a second connection. Unlimited if its size is unknown. */
+    static int maxRuns(DataSource dataSource) {
+        for (Map.Entry<String, String> known : POOLS.entrySet()) {
+            try {
+                Class<?> type = ClassUtils.forName(known.getKey(), null);
+                Object pool = type.isInstance(dataSource) ? dataSource : dataSource.unwrap(type);
+                if (pool != null && type.getMethod(known.getValue()).invoke(pool) instanceof Integer size && size > 0) {
+                    return Math.max(1, Math.min(size / 2, size - RESERVED));
+                }
+            } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
+                log.atTrace().setCause(e).log("The pool is no {}", known.getKey());
+            }
+        }
+        return Integer.MAX_VALUE;
+    }
+
+    private void publish() {
+        node.accept(new RunLimit(jobs, topics, failure == null && !closed ? max : 0));
+    }
+
+    /** Why no run may begin; null if they may. */
+    public @Nullable String failure() {
+        return failure;
+    }
+
+    /** Sets whether the calling thread is in a run, and outside its method, where it may wait for the pool. */
+    public synchronized void setWaiting(boolean isWaiting) {
+        if (isWaiting) {
+            waiting.add(Thread.currentThread());
+        } else {
+            waiting.remove(Thread.currentThread());
+        }
+    }
+
+    /** The application stops: admits no more runs, and does not let the pool delay the stop. */
+    @SuppressWarnings("FutureReturnValueIgnored") // interrupting does not fail
+    public synchronized void onStopping() {
+        closed = true;
+        publish();
+        thread.schedule(this::interruptWaiting, STOP_MILLIS);
+    }
+
+    private synchronized void interruptWaiting() {
+        waiting.forEach(Thread::interrupt);
+    }
+
+    /** A run got no connection, or could not write its record. */
+    public synchronized void onFailure(Throwable cause) {
+        if (failure == null && !closed) {
+            failure = "This node leaves methods with exactlyOnce to other nodes until it can write to the database: "
+                    + NestedExceptionUtils.getMostSpecificCause(cause);
+            log.atWarn().log("{}", failure);
+            publish();
+            probeLater();
+        }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task handles its failures
+    private synchronized void probeLater() {
+        if (!closed) {
+            thread.schedule(this::probe, PROBE_MILLIS);
+        }
+    }
+
+    private void probe() {
+        try {
+            records.probe();
+            synchronized (this) {
+                failure = null;
+                publish();
+            }
+            log.atInfo().log("This node runs methods with exactlyOnce again");
+        } catch (RuntimeException e) {
+            log.atDebug().setCause(e).log("The database still takes no write");
+            probeLater();
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+        }
+        thread.stop();
+    }
+}

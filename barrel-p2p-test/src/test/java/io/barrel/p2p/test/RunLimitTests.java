@@ -1,0 +1,106 @@
+package io.barrel.p2p.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.client.schedule.RunNotStartedException;
+import io.barrel.p2p.internal.state.task.RunLimit;
+import io.barrel.p2p.schedule.Job;
+import io.barrel.p2p.schedule.Recurrence;
+import io.barrel.p2p.schedule.Reminder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** Jobs and reminders that need a resource, such as a database connection. */
+class RunLimitTests {
+
+    private static final Recurrence OFTEN = Recurrence.every(Duration.ofSeconds(2));
+    private static final Reminder ONCE = Reminder.in(Duration.ZERO).attempts(1);
+
+    private static RunLimit atMost(int runs) {
+        return new RunLimit(Set.of("job"), Set.of("topic"), runs);
+    }
+
+    private static void remind(BlockingJobNodes nodes, String topic, int count) {
+        for (int i = 0; i < count; i++) {
+            nodes.await(nodes.at(0).reminders.schedule(topic, "r" + i, ONCE));
+        }
+    }
+
+    @Test
+    void limitedRunsWaitWithoutAThreadOrATimeout() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            AtomicInteger running = new AtomicInteger();
+            AtomicInteger peak = new AtomicInteger();
+            AtomicInteger done = new AtomicInteger();
+            Job slow = due -> {
+                peak.accumulateAndGet(running.incrementAndGet(), Math::max);
+                nodes.work(Duration.ofSeconds(5));
+                running.decrementAndGet();
+            };
+            nodes.at(0).jobs.limitRuns(atMost(3));
+            nodes.at(0).jobs.schedule("job", OFTEN, slow);
+            nodes.at(0).reminders.handle("topic", Duration.ofSeconds(6), due -> {
+                slow.run(due);
+                done.incrementAndGet();
+            });
+            nodes.at(0).reminders.handle("plain", nodes.recorded(0, due -> {}));
+            remind(nodes, "topic", 20);
+            remind(nodes, "plain", 5);
+
+            nodes.until(() -> nodes.runs.size() == 5);
+            assertThat(done).hasValue(0);
+            nodes.until(() -> done.get() == 20);
+            assertThat(peak).hasValue(3);
+        }
+    }
+
+    @Test
+    void workMovesToTheNodeThatHasTheResource() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(2)) {
+            for (int node : List.of(0, 1)) {
+                nodes.at(node).jobs.schedule("job", OFTEN, nodes.recorded(node, due -> {}));
+                nodes.at(node).reminders.handle("topic", nodes.recorded(node, due -> {}));
+            }
+            nodes.advance(20);
+            for (int fit : List.of(0, 1, 0)) {
+                nodes.at(0).jobs.limitRuns(atMost(0));
+                nodes.at(1).jobs.limitRuns(atMost(0));
+                nodes.advance(1);
+                nodes.runs.clear();
+                remind(nodes, "topic", 20);
+                nodes.advance(90);
+                assertThat(nodes.runs).isEmpty();
+
+                nodes.at(fit).jobs.limitRuns(atMost(1));
+                nodes.advance(10);
+
+                assertThat(nodes.runs)
+                        .allMatch(run -> run.node == fit)
+                        .anyMatch(run -> run.occurrence.job().equals("job"))
+                        .filteredOn(run -> run.occurrence.job().startsWith("r"))
+                        .hasSize(20);
+            }
+        }
+    }
+
+    @Test
+    void runThatCouldNotStartUsesNoAttemptEvenAfterItsTimeout() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            nodes.at(0).reminders.handle("topic", Duration.ofSeconds(1), nodes.recorded(0, due -> {
+                try {
+                    nodes.work(Duration.ofSeconds(nodes.runs.size() < 4 ? 30 : 0));
+                } catch (InterruptedException e) {
+                    throw new RunNotStartedException(e);
+                }
+            }));
+            remind(nodes, "topic", 1);
+            nodes.advance(60);
+
+            assertThat(nodes.runs).hasSize(4).allMatch(run -> run.occurrence.attempt() == 1);
+            assertThat(nodes.runs.get(1).begun - nodes.runs.get(0).ended).isGreaterThanOrEqualTo(1_000);
+        }
+    }
+}
