@@ -259,6 +259,17 @@ class SharedStoreTests {
     }
 
     @Test
+    void lastNodeGivesUpOnADatabaseThatStaysDown() {
+        database.unreachable = node -> true;
+        assertThat(cluster.failure(map(first).put("a", "1"))).isNotNull();
+        Duration before = cluster.nodes.now();
+
+        cluster.nodes.remove(first);
+
+        assertThat(cluster.nodes.now().minus(before)).isLessThan(Duration.ofSeconds(8));
+    }
+
+    @Test
     void switchIsTurnedOffAndOnByRollingUpdates() {
         put(first, "kept", "removed");
         TestNode without = cluster.roll(false).get(0);

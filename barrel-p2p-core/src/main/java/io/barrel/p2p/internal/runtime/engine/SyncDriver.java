@@ -43,6 +43,9 @@ final class SyncDriver {
     /** How long the hand-over to a peer may go on once the shared store has everything. */
     private static final long HAND_OVER_BESIDE_STORE_MILLIS = 3_000;
 
+    /** How long a stop waits for a shared store that fails or is silent. Docker kills a container after 10 s. */
+    private static final long STORE_PATIENCE_MILLIS = 6_000;
+
     private final NodeId self;
     private final Loop loop;
     private final LoopCallQueue requests;
@@ -60,6 +63,8 @@ final class SyncDriver {
     private NodeOutput.@Nullable HandedOver handedOver;
 
     private boolean handOverLimited;
+    private boolean storeOverdue;
+    private boolean storeSilent;
 
     SyncDriver(
             NodeId self,
@@ -117,6 +122,7 @@ final class SyncDriver {
             before.run();
             if (sharedStore != null) {
                 sharedStore.drain(durableStates.get().completeNames(), this::endHandOver);
+                watch(sharedStore);
             }
             machine.accept(new NodeInput.HandOver(timeout.toMillis()));
         });
@@ -132,6 +138,19 @@ final class SyncDriver {
                 log.onHandOverAbandoned(e);
             }
         }
+    }
+
+    /** A store that makes progress has the whole time of the hand-over. */
+    private void watch(SharedStoreDriver shared) {
+        long responses = shared.responses();
+        loop.schedule(
+                () -> {
+                    storeOverdue = true;
+                    storeSilent = shared.responses() == responses;
+                    endHandOver();
+                    watch(shared);
+                },
+                STORE_PATIENCE_MILLIS);
     }
 
     private <T> CompletableFuture<T> submit(InFlightLimit of, Consumer<LoopCall<T>> begin) {
@@ -178,8 +197,10 @@ final class SyncDriver {
             log.onHandedOver(result);
         } else if (sharedStore.isDrained()) {
             log.onStoredInDatabase(result, !durableStates.get().completeNames().isEmpty());
-        } else if (sharedStore.isFailing() && (taken || !sharedStore.hasUnwrittenChanges())) {
+        } else if ((sharedStore.isFailing() || storeSilent) && (taken || !sharedStore.hasUnwrittenChanges())) {
             log.onDatabaseUnavailable(result);
+        } else if (sharedStore.isFailing() && storeOverdue) {
+            log.onChangesNotStored(sharedStore.backlog());
         } else {
             return;
         }

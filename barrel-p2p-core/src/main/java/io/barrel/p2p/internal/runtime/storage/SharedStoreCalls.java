@@ -43,6 +43,9 @@ final class SharedStoreCalls {
     /** Whether the node has stopped. A call that outlasts the grace period must close the store itself. */
     private volatile boolean abandoned;
 
+    /** How many calls have ended. On the loop. */
+    long responses;
+
     /** What follows a call, on the loop. */
     interface Callback<T> {
 
@@ -84,6 +87,7 @@ final class SharedStoreCalls {
                 }
                 requests.post(() -> {
                     timeouts.forEach(Loop.Cancellable::cancel);
+                    responses++;
                     result.run();
                 });
             });

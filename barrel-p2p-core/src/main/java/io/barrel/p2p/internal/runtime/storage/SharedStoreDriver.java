@@ -323,6 +323,11 @@ public final class SharedStoreDriver {
         return view.backlog();
     }
 
+    /** How many calls of the store have ended. */
+    public long responses() {
+        return calls.responses;
+    }
+
     /** Whether the last write or reconciliation failed. */
     public boolean isFailing() {
         return view.problem().isPresent();
