@@ -51,9 +51,10 @@ public final class P2pJdbcFenceAutoConfiguration {
             PlatformTransactionManager transactions,
             JdbcFenceProperties properties,
             Environment environment) {
-        String table = environment.containsProperty("barrel.p2p.jdbc-fence.table")
-                ? properties.table()
-                : environment.getProperty("barrel.p2p.jdbc.table-prefix", "p2p_") + "fence";
+        String prefix = environment.getProperty("barrel.p2p.jdbc.table-prefix", "");
+        boolean named =
+                !environment.getProperty("barrel.p2p.jdbc-fence.table", "").isBlank();
+        String table = named || prefix.isBlank() ? properties.table() : prefix + "fence";
         JdbcFence fence = new JdbcFence(dataSource, transactions, table);
         InitializeSchema when = properties.initializeSchema();
         if (when == InitializeSchema.ALWAYS || (when == InitializeSchema.EMBEDDED && Schema.isEmbedded(dataSource))) {

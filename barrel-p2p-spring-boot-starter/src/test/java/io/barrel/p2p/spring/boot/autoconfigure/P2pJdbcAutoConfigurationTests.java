@@ -184,7 +184,7 @@ class P2pJdbcAutoConfigurationTests {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "my-app_", "1_", "a.b.c_"})
+    @ValueSource(strings = {"my-app_", "1_", "a.b.c_"})
     void prefixMustBeAName(String prefix) {
         on(memory)
                 .withPropertyValues("barrel.p2p.jdbc.table-prefix=" + prefix)

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** A small server of MySQL or MariaDB, which does not wait for the disk. */
-final class MySqlServer extends DatabaseServer {
+public final class MySqlServer extends DatabaseServer {
 
     private final Path program;
     private final String urlFormat;
@@ -34,8 +34,8 @@ final class MySqlServer extends DatabaseServer {
         return server;
     }
 
-    /** Starts MariaDB, or aborts the test as skipped. */
-    static MySqlServer startMariaDb() throws IOException {
+    /** Starts MariaDB with further options, or aborts the test as skipped. */
+    public static MySqlServer startMariaDb(String... options) throws IOException {
         Path program = Stream.concat(searchPath(), Stream.of(Path.of("/usr/sbin")))
                 .map(place -> place.resolve("mariadbd"))
                 .filter(Files::isExecutable)
@@ -44,8 +44,10 @@ final class MySqlServer extends DatabaseServer {
         MySqlServer server = new MySqlServer(program, "jdbc:mariadb://127.0.0.1:%d/%s?user=root");
         // Without accounts it needs no system tables, and starts in an empty directory.
         Files.createDirectory(server.directory.resolve("data"));
-        server.serve(
-                server.command("--innodb-log-file-size=8M", "--skip-grant-tables", "--character-set-server=utf8mb4"));
+        List<String> command =
+                server.command("--innodb-log-file-size=8M", "--skip-grant-tables", "--character-set-server=utf8mb4");
+        command.addAll(List.of(options));
+        server.serve(command);
         return server;
     }
 

@@ -87,6 +87,17 @@ class P2pJdbcFenceAutoConfigurationTests {
                 });
     }
 
+    @ParameterizedTest
+    @CsvSource({"initialize-schema=always, shop_fence", "table=p2p_fence, p2p_fence"})
+    void tableHasThePrefixUnlessItIsNamed(String property, String table) {
+        with(memory())
+                .withPropertyValues("barrel.p2p.jdbc.table-prefix=shop_", "barrel.p2p.jdbc-fence." + property)
+                .run(context -> {
+                    context.getBean(JdbcFence.class);
+                    assertThat(tables(context.getBean(DataSource.class))).containsExactly(table);
+                });
+    }
+
     /** Its driver gives no SQL state. */
     @Test
     void tableIsCreatedInSqlite(@TempDir Path directory) {

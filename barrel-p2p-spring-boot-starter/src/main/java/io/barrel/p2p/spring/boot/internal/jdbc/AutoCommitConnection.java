@@ -7,18 +7,17 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
  * A connection that takes no part in the application's transactions. Each statement commits by itself, so a process
- * that pauses or is cut off holds no lock, and each has a network timeout.
+ * that pauses or is cut off holds no lock, and each has a query timeout and a network timeout.
  *
- * <p>The connection is taken from the pool at the first call, and kept until it fails or this object is closed. So its
- * owner can work while transactions of the application hold all other connections. Used by one thread at a time.
+ * <p>The connection is taken from the pool at the first call, and kept until it breaks or this object is closed. Used by one thread at a time.
  */
 public final class AutoCommitConnection implements AutoCloseable {
 
@@ -27,9 +26,12 @@ public final class AutoCommitConnection implements AutoCloseable {
     /** How long a statement may wait for a response. */
     static final int NETWORK_TIMEOUT_MILLIS = 15_000;
 
-    private final DataSource dataSource;
+    /** The query timeout, which also ends the statement on the server, comes at least this much earlier. */
+    static final int CANCEL_MILLIS = 500;
+
+    private final Database database;
     private final int timeoutMillis;
-    private @Nullable Borrowed borrowed;
+    private volatile @Nullable Borrowed borrowed;
 
     /** Statements. The template must not be kept. */
     @FunctionalInterface
@@ -38,40 +40,58 @@ public final class AutoCommitConnection implements AutoCloseable {
     }
 
     /** A connection, and the settings with which it goes back: not every pool resets them. */
-    private record Borrowed(Connection connection, JdbcTemplate jdbc, boolean autoCommit, int networkTimeout) {}
-
-    /** Creates it with the default network timeout. */
-    public AutoCommitConnection(DataSource dataSource) {
-        this(dataSource, NETWORK_TIMEOUT_MILLIS);
-    }
+    private record Borrowed(Connection connection, SessionTemplate jdbc, boolean autoCommit, int networkTimeout) {}
 
     /** Creates it with a network timeout in milliseconds. */
-    public AutoCommitConnection(DataSource dataSource, int timeoutMillis) {
-        // The proxy would hand out the connection of the caller's transaction, and auto-commit would commit that.
-        this.dataSource = dataSource instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : dataSource;
+    AutoCommitConnection(Database database, int timeoutMillis) {
+        this.database = database;
         this.timeoutMillis = timeoutMillis;
     }
 
     /**
-     * Runs statements. After a failure, the next call takes another connection.
+     * Runs statements. If the connection breaks or is read-only, the next call takes another one.
      *
-     * @throws org.springframework.dao.DataAccessException if there is no connection, or a statement fails
+     * @throws DataAccessException if there is no connection, a statement fails, or its outcome is unknown
      */
     public <T extends @Nullable Object> T call(Work<T> work) {
-        if (borrowed == null) {
-            borrowed = borrow();
-        }
+        open();
+        Borrowed current = Objects.requireNonNull(borrowed);
         try {
-            return work.run(borrowed.jdbc());
-        } catch (RuntimeException e) {
+            return current.jdbc().run(work);
+        } catch (SQLException e) {
             close();
+            throw new CannotGetJdbcConnectionException("Failed to set up a JDBC connection", e);
+        } catch (DataAccessException e) {
+            // A pool would hand out its connections to a demoted primary for the rest of their lifetime.
+            if (Dialect.isReadOnly(e) && database.mayEvict()) {
+                abort(current.connection());
+            }
+            if (!isValid(current.connection())) {
+                close();
+            }
             throw e;
         }
     }
 
+    /** Takes the connection from the pool, unless it has one. */
+    void open() {
+        if (!isOpen()) {
+            borrowed = borrow();
+        }
+    }
+
+    /** Any thread. */
+    boolean isOpen() {
+        return borrowed != null;
+    }
+
     private Borrowed borrow() {
+        // The proxy would hand out the connection of the caller's transaction, and auto-commit would commit that.
+        DataSource dataSource = database.dataSource() instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : database.dataSource();
+        Dialect dialect = database.dialect();
+        int querySeconds = Math.max(1, (timeoutMillis - CANCEL_MILLIS) / 1_000);
         Connection connection = null;
         try {
             connection = dataSource.getConnection();
@@ -81,7 +101,7 @@ public final class AutoCommitConnection implements AutoCloseable {
             connection.setAutoCommit(true);
             return new Borrowed(
                     connection,
-                    new JdbcTemplate(new SingleConnectionDataSource(connection, true)),
+                    new SessionTemplate(connection, dialect, database.sessionDefaults, querySeconds),
                     autoCommit,
                     networkTimeout);
         } catch (SQLException e) {
@@ -98,11 +118,32 @@ public final class AutoCommitConnection implements AutoCloseable {
         if (last == null) {
             return;
         }
-        try (Connection connection = last.connection()) {
+        Connection connection = last.connection();
+        try {
+            last.jdbc().restore();
             connection.setAutoCommit(last.autoCommit());
             connection.setNetworkTimeout(Runnable::run, last.networkTimeout());
+        } catch (SQLException | DataAccessException e) {
+            log.atDebug().setCause(e).log("A connection whose settings cannot be restored is closed");
+            abort(connection);
+        } finally {
+            JdbcUtils.closeConnection(connection);
+        }
+    }
+
+    private static boolean isValid(Connection connection) {
+        try {
+            return connection.isValid(1);
         } catch (SQLException e) {
-            log.atDebug().setCause(e).log("A connection that has failed was closed");
+            return false;
+        }
+    }
+
+    private static void abort(Connection connection) {
+        try {
+            connection.abort(Runnable::run);
+        } catch (SQLException e) {
+            log.atDebug().setCause(e).log("A connection could not be aborted");
         }
     }
 }

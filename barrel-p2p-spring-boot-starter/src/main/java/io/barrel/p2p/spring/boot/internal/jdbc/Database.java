@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
@@ -21,6 +22,11 @@ public final class Database {
     /** The longest name, that of an index, stays within PostgreSQL's 63 characters. */
     private static final Pattern PREFIX = Pattern.compile("(\\w+\\.)?[A-Za-z_]\\w{0,49}");
 
+    private static final long EVICTION_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    final SessionDefaults sessionDefaults = new SessionDefaults();
+
+    private long evictedAt = System.nanoTime() - EVICTION_NANOS;
     private final ClusterAdmission admission = new ClusterAdmission();
     private final DataSource dataSource;
     private final Supplier<? extends @Nullable Object> transactionManager;
@@ -93,6 +99,13 @@ public final class Database {
         }
     }
 
+    /** Limits how often a connection is closed: while the server itself is read-only, a new one is no better. */
+    synchronized boolean mayEvict() {
+        boolean due = System.nanoTime() - evictedAt >= EVICTION_NANOS;
+        evictedAt = due ? System.nanoTime() : evictedAt;
+        return due;
+    }
+
     /** A template whose statements join the transaction of the calling thread. */
     public JdbcTemplate transactional() {
         return new JdbcTemplate(dataSource);
@@ -105,7 +118,7 @@ public final class Database {
 
     /** The same with another network timeout, in milliseconds. */
     public <T extends @Nullable Object> T autoCommit(int timeoutMillis, AutoCommitConnection.Work<T> work) {
-        try (AutoCommitConnection connection = new AutoCommitConnection(dataSource, timeoutMillis)) {
+        try (AutoCommitConnection connection = new AutoCommitConnection(this, timeoutMillis)) {
             return connection.call(work);
         }
     }

@@ -1,8 +1,13 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.error.InvalidConfigurationException;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.dao.DataAccessException;
 
 /** The SQL dialects of the supported databases. */
 public enum Dialect {
@@ -34,6 +39,28 @@ public enum Dialect {
     /** Whether this is the dialect of the product that a driver reports. */
     public boolean isOf(String product) {
         return name().equalsIgnoreCase(product) || (this == MYSQL && product.equals("MariaDB"));
+    }
+
+    /** Whether a write failed because the session or the server is read-only. MySQL and its driver say so only in words. */
+    static boolean isReadOnly(DataAccessException failure) {
+        return failure.getCause() instanceof SQLException cause
+                && ("25006".equals(cause.getSQLState())
+                        || String.valueOf(cause.getMessage()).contains("read-only"));
+    }
+
+    /** Whether PostgreSQL warns that it has committed without waiting for its synchronous standby. */
+    static boolean isCancelledCommit(@Nullable SQLWarning warnings) {
+        // The warning has no SQL state of its own, and its text may be translated.
+        String routine = "serverErrorMessage.routine";
+        for (SQLWarning warning = warnings; warning != null; warning = warning.getNextWarning()) {
+            BeanWrapperImpl fields = new BeanWrapperImpl(warning);
+            if (String.valueOf(warning.getMessage()).contains("wait for synchronous replication")
+                    || (fields.isReadableProperty(routine)
+                            && "SyncRepWaitForLSN".equals(fields.getPropertyValue(routine)))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** An expression for the database's time in milliseconds since 1970, whatever the session's time zone is. */

@@ -8,9 +8,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.dao.DataAccessException;
@@ -26,13 +23,11 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     private final Database database;
     private final LeaseTable table;
     private final int timeoutMillis;
-    private final AutoCommitConnection kept;
-    private final ReentrantLock keptLock = new ReentrantLock(true);
+    private final KeptConnection kept;
 
     /** When the lease of each holder on this node expires, by {@link System#nanoTime}. */
     private final Map<String, Long> held = new ConcurrentHashMap<>();
 
-    private final AtomicBoolean idleCheckScheduled = new AtomicBoolean();
     private volatile @Nullable String failure;
     private volatile boolean closed;
 
@@ -44,17 +39,18 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
      */
     public record Status(int held, @Nullable String failure) {}
 
-    /** Creates it without a connection. A statement may take a third of the duration of a lease, and at least a second. */
+    /** Creates it without a connection. A statement may take a third of the duration of a lease, within 1 to 15 s. */
     public JdbcLeaseArbiter(Database database, Duration leaseDuration) {
         this.database = database;
         this.table = new LeaseTable(database);
-        this.timeoutMillis = (int) Math.max(1_000, leaseDuration.toMillis() / 3);
-        this.kept = newConnection();
-    }
-
-    /** The network timeout comes after the query timeout, which also ends the statement in the database. */
-    private AutoCommitConnection newConnection() {
-        return new AutoCommitConnection(database.dataSource(), timeoutMillis + 500);
+        this.timeoutMillis = (int)
+                Math.max(1_000, Math.min(AutoCommitConnection.NETWORK_TIMEOUT_MILLIS, leaseDuration.toMillis() / 3));
+        // The lease of a lock may expire without another call. The next exchange then returns the connection.
+        this.kept = new KeptConnection(
+                database,
+                timeoutMillis + AutoCommitConnection.CANCEL_MILLIS,
+                Math.min(KeptConnection.PERIOD_MILLIS, 5L * timeoutMillis),
+                () -> !closed && countHeld() > 0);
     }
 
     /** The present state, without a statement. */
@@ -109,51 +105,12 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
 
     private <T> CompletionStage<T> call(AutoCommitConnection.Work<T> work) {
         try {
-            T result = onFreeConnection(jdbc -> {
-                // H2 would keep a query timeout for the connection's next user, and has a short lock timeout.
-                if (database.dialect() != Dialect.H2) {
-                    jdbc.setQueryTimeout(timeoutMillis / 1_000);
-                }
-                return work.run(jdbc);
-            });
+            T result = kept.call(timeoutMillis / 4, work);
             failure = null;
             return CompletableFuture.completedFuture(result);
         } catch (DataAccessException e) {
             failure = NestedExceptionUtils.getMostSpecificCause(e).toString();
             return CompletableFuture.failedFuture(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private <T> T onFreeConnection(AutoCommitConnection.Work<T> work) throws InterruptedException {
-        if (!keptLock.tryLock(timeoutMillis / 4, TimeUnit.MILLISECONDS)) {
-            try (AutoCommitConnection another = newConnection()) {
-                return another.call(work);
-            }
-        }
-        try {
-            return kept.call(work);
-        } finally {
-            returnConnectionAndUnlock();
-        }
-    }
-
-    private void returnConnectionAndUnlock() {
-        try {
-            if (closed || countHeld() == 0) {
-                kept.close();
-            } else if (idleCheckScheduled.compareAndSet(false, true)) {
-                // The lease of a lock may expire without another call.
-                CompletableFuture.delayedExecutor(timeoutMillis, TimeUnit.MILLISECONDS)
-                        .execute(() -> {
-                            idleCheckScheduled.set(false);
-                            returnConnectionIfIdle();
-                        });
-            }
-        } finally {
-            keptLock.unlock();
         }
     }
 
@@ -161,12 +118,6 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        returnConnectionIfIdle();
-    }
-
-    private void returnConnectionIfIdle() {
-        if (keptLock.tryLock()) {
-            returnConnectionAndUnlock();
-        }
+        kept.close();
     }
 }

@@ -6,11 +6,14 @@ import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.shaded.protobuf.UnsafeByteOperations;
+import java.nio.charset.StandardCharsets;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DuplicateKeyException;
@@ -75,13 +78,25 @@ public final class JdbcSharedStore implements SharedStore {
     private static final Comparator<SharedRow> KEY_ORDER = Comparator.comparingInt(SharedRow::bucket)
             .thenComparing(row -> row.entry().key(), ByteString.unsignedLexicographicalComparator());
 
+    /** A statement that has waited longer than this has met a lock timeout, and is not made again here. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The state of the row that {@link #confirm} inserts and deletes. */
+    private static final String BARRIER = Gossip.RESERVED_PREFIX + "barrier";
+
     private final Database database;
-    private final AutoCommitConnection connection;
+    private final KeptConnection connection;
+    private final byte[] barrierKey = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
+    private volatile boolean open;
+
+    /** Whether a write has failed, and may be visible although no standby has it. */
+    private boolean unconfirmed;
 
     /** Creates it without a connection. */
     public JdbcSharedStore(Database database) {
         this.database = database;
-        this.connection = new AutoCommitConnection(database.dataSource());
+        this.connection = new KeptConnection(
+                database, AutoCommitConnection.NETWORK_TIMEOUT_MILLIS, KeptConnection.PERIOD_MILLIS, () -> open);
     }
 
     @Override
@@ -119,6 +134,8 @@ public final class JdbcSharedStore implements SharedStore {
     @Override
     public void write(String stateName, List<SharedRow> rows, SkewLimit limit) {
         List<SharedRow> sorted = rows.stream().sorted(KEY_ORDER).toList();
+        boolean retry = unconfirmed;
+        unconfirmed = true;
         int from = 0;
         long bytes = 0;
         for (int to = 1; to <= sorted.size(); to++) {
@@ -129,6 +146,20 @@ public final class JdbcSharedStore implements SharedStore {
                 bytes = 0;
             }
         }
+        if (retry && database.dialect() == Dialect.MYSQL) {
+            confirm(limit);
+        }
+        unconfirmed = false;
+    }
+
+    /**
+     * Commits a change, which waits for a semi-synchronous replica: a retry that finds its rows does not. In PostgreSQL it
+     * does, because it logs its locks on them.
+     */
+    private void confirm(SkewLimit limit) {
+        List<SharedRow> row = List.of(SharedRow.of(entry(barrierKey, new byte[Long.BYTES], null), true));
+        upsert(BARRIER, row, limit);
+        delete(BARRIER, row);
     }
 
     private void upsert(String stateName, List<SharedRow> rows, SkewLimit limit) {
@@ -210,17 +241,18 @@ public final class JdbcSharedStore implements SharedStore {
     }
 
     private <T> List<T> query(String sql, RowMapper<T> mapper, List<Object> arguments) {
-        return connection.call(jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray()));
+        return call(jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray()));
     }
 
-    /** A conflict with another node is retried on the same connection, which the pool might not give back. */
+    /** A conflict with another node is retried. */
     private void update(String sql, List<Object> arguments) {
-        connection.call(jdbc -> {
+        call(jdbc -> {
+            long begun = System.nanoTime();
             for (int attempt = 1; ; attempt++) {
                 try {
                     return jdbc.update(database.sql(sql), arguments.toArray());
                 } catch (ConcurrencyFailureException | DuplicateKeyException e) {
-                    if (attempt == ATTEMPTS) {
+                    if (attempt == ATTEMPTS || System.nanoTime() - begun > RETRY_NANOS) {
                         throw e;
                     }
                 }
@@ -228,8 +260,14 @@ public final class JdbcSharedStore implements SharedStore {
         });
     }
 
+    private <T> T call(AutoCommitConnection.Work<T> work) {
+        open = true;
+        return connection.call(Long.MAX_VALUE, work);
+    }
+
     @Override
     public void close() {
+        open = false;
         connection.close();
     }
 }

@@ -5,11 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.error.InvalidConfigurationException;
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.p2p.internal.protocol.replica.SharedRow;
+import io.barrel.p2p.internal.protocol.replica.SharedStore;
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.leader.LeaseRequest;
+import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.spring.boot.jdbc.TestDatabase;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -35,6 +44,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 abstract class DatabaseContract {
 
     private static final List<String> TABLES = List.of("p2p_node", "p2p_entry", "p2p_outbox", "p2p_run", "p2p_lease");
+
+    static final LeaseRequest LEASE = new LeaseRequest("job:invoices", Scope.NONE, "a", Duration.ofMinutes(10));
 
     private final TestDatabase product;
     private final String setTimeZone;
@@ -98,6 +109,37 @@ abstract class DatabaseContract {
         }
 
         assertTablesAreThere();
+    }
+
+    @Test
+    void tablesOfSeveralPrefixesShareADatabase() {
+        String schema = "ops" + Integer.toHexString(url.hashCode());
+        jdbc.execute("create schema " + schema);
+        for (String prefix : List.of("p2p_", "my_p2p_", schema + ".shop_")) {
+            Database database = new Database(dataSource, () -> null, prefix, () -> "shop");
+            for (String table : TABLES) {
+                new Schema(database).create(table);
+                new Schema(database).require(table, "part");
+            }
+            JdbcSharedStore store = new JdbcSharedStore(database);
+            write(store);
+            store.close();
+            try (JdbcLeaseArbiter arbiter = new JdbcLeaseArbiter(database, LEASE.duration())) {
+                assertThat(arbiter.acquire(LEASE, 1)).isCompletedWithValue(OptionalLong.of(1));
+            }
+
+            assertThat(jdbc.queryForList("select 1 from " + prefix + "entry, " + prefix + "lease"))
+                    .hasSize(1);
+        }
+    }
+
+    /** Writes the same row each time. */
+    static void write(SharedStore store) {
+        ByteString bytes = ByteString.copyFrom(new byte[8]);
+        store.write(
+                MapsReplica.NAME,
+                List.of(SharedRow.of(new ReplicaEntry(bytes, bytes, bytes), false)),
+                new SharedStore.SkewLimit(0, 60_000));
     }
 
     @Test

@@ -24,8 +24,10 @@ class DatabaseIT {
             AutoCommitConnection.Work<Integer> one =
                     jdbc -> jdbc.queryForList("select 1").size();
             try (TcpProxy proxy = TcpProxy.to(url);
-                    AutoCommitConnection connection =
-                            new AutoCommitConnection(new DriverManagerDataSource(proxy.url()), 1_000)) {
+                    AutoCommitConnection connection = new AutoCommitConnection(
+                            new Database(
+                                    new DriverManagerDataSource(proxy.url() + "&cancelSignalTimeout=1"), () -> "shop"),
+                            1_500)) {
                 connection.call(one);
 
                 proxy.blackhole();

@@ -215,7 +215,7 @@ abstract class JdbcLeaseArbiterContract {
             blocked.start();
             await().pollInterval(Duration.ofMillis(10))
                     .until(() -> Stream.of(blocked.getStackTrace())
-                            .anyMatch(frame -> frame.getMethodName().equals("executeUpdate")));
+                            .anyMatch(frame -> frame.getMethodName().equals("execute")));
 
             assertThat(done(arbiter.renew(other))).isTrue();
             assertThat(blocked.isAlive()).isTrue();
