@@ -254,6 +254,21 @@ class StoreIdentityTests {
         assertThat(content(production)).containsOnlyKeys("production");
     }
 
+    @Test
+    void directoryThatRanWithACopyOfTheDatabaseStopsTheStart() {
+        cluster.nodes.remove(first);
+        Runnable production = database.backup();
+        TestNode laptop = cluster.ready(true);
+        put(laptop, "laptop", "1");
+        cluster.nodes.stop(laptop);
+        production.run();
+        put(cluster.ready(true), "production", "1");
+
+        assertThatThrownBy(() -> cluster.nodes.restart(laptop))
+                .isInstanceOf(NodeStartException.class)
+                .hasMessageContaining("ran with a copy");
+    }
+
     @ParameterizedTest
     @EnumSource
     void operatorDecidesAboutTheDirectoryOfAnotherDatabaseOnce(OnConflict choice) {

@@ -124,6 +124,16 @@ public final class StoreIdentity {
         return spanning(Kind.REVERTED, lost).findAny().map(row -> OnConflict.TABLE);
     }
 
+    /** Whether these tables never had a directory: its row is missing, and has neither expired nor been emptied with them. */
+    public boolean isUnknown(long directory, long committed) {
+        return counter(Kind.DIRECTORY, directory) == 0
+                && counter(Kind.IMPORTED, storeId()) < committed
+                && rowsOf(Kind.DIRECTORY)
+                                .filter(row -> counterOf(row) >= committed)
+                                .count()
+                        < KEPT_ROWS;
+    }
+
     /** The rows to delete at that time. */
     public List<SharedRow> expired(long now) {
         return Stream.of(Kind.values())

@@ -141,22 +141,27 @@ public final class StartupCheck {
         boolean moved = unused
                 || rows.counter(Kind.IMPORTED, state.storeId()) != 0
                 || (rows.storeId() != 0 && isUsedByOwnLineage());
-        OnConflict verdict = moved ? OnConflict.MERGE : chosen;
         String cause = "The data directory %s last ran with another database or cluster-name (store id %x)."
                 .formatted(directory, state.storeId());
-        if (verdict == null) {
-            throw new NodeStartException(
-                    NodeStartException.Kind.DATABASE_MISMATCH,
-                    cause + " Its maps, reminders and jobs may be those of another environment.",
-                    "Check the URL of the database. If it is right, start once with barrel.p2p.jdbc.store.on-conflict=table to set"
-                            + " the directory's entries aside, or with barrel.p2p.jdbc.store.on-conflict=merge to add them to this database.",
-                    null);
-        } else if (verdict == OnConflict.MERGE) {
+        if (moved || require(chosen, cause) == OnConflict.MERGE) {
             table.write(Kind.IMPORTED.row(state.storeId(), table.now(), 0));
             log.atInfo().log("{} This is a move: its entries are merged into the table", cause);
         } else {
             takeTable(cause, surplus());
         }
+    }
+
+    private static OnConflict require(@Nullable OnConflict chosen, String cause) {
+        if (chosen == null) {
+            throw new NodeStartException(
+                    NodeStartException.Kind.DATABASE_MISMATCH,
+                    cause + " Its maps, reminders and jobs may be those of another environment.",
+                    "Check the URL of the database. If it is right, start once with"
+                            + " barrel.p2p.jdbc.store.on-conflict=table to set the directory's entries aside, or with"
+                            + " barrel.p2p.jdbc.store.on-conflict=merge to add them to this database.",
+                    null);
+        }
+        return chosen;
     }
 
     /** Whether nodes with the directory's lineage have lately reconciled the table. */
@@ -173,25 +178,23 @@ public final class StartupCheck {
     private void onCounterMissing(StoreIdentity rows, @Nullable OnConflict chosen) {
         long lost = state.counter();
         OptionalLong since = rows.lostSince(state.directoryId(), lost);
-        if (since.isEmpty()) {
-            if (rows.counter(Kind.DIRECTORY, state.directoryId()) == 0) {
-                log.atWarn()
-                        .log(
-                                "The database has no record of the data directory {}, which is merged into it. Either the directory was long"
-                                        + " out of use, or the database was restored from a backup that is older than the directory",
-                                directory);
-            }
-            return;
-        }
-        Map<String, List<ReplicaEntry>> surplus = surplus();
+        boolean diverged = since.isPresent() || rows.isUnknown(state.directoryId(), lost);
+        Map<String, List<ReplicaEntry>> surplus = diverged ? surplus() : Map.of();
         if (surplus.isEmpty()) {
             return;
         }
-        String cause = IdentityTable.describeLoss(since.getAsLong(), lost);
-        OnConflict verdict =
-                Optional.ofNullable(chosen).or(() -> rows.verdict(lost)).orElseGet(this::awaitVerdict);
-        if (rows.verdict(lost).isEmpty()) {
-            table.recordLoss(verdict, since.getAsLong(), lost);
+        String cause;
+        OnConflict verdict;
+        if (since.isEmpty()) {
+            cause = "The database has no record of the data directory " + directory
+                    + ", which ran with a copy of it, or is younger than a restored backup.";
+            verdict = require(chosen, cause);
+        } else {
+            cause = IdentityTable.describeLoss(since.getAsLong(), lost);
+            verdict = Optional.ofNullable(chosen).or(() -> rows.verdict(lost)).orElseGet(this::awaitVerdict);
+            if (rows.verdict(lost).isEmpty()) {
+                table.recordLoss(verdict, since.getAsLong(), lost);
+            }
         }
         if (verdict == OnConflict.TABLE) {
             takeTable(cause, surplus);
