@@ -329,7 +329,7 @@ public final class RegistryMonitor implements RegistryCheck {
             return of.isCopy();
         }
         boolean first = registry.owner() == Owner.THIS_CLUSTER || (!isForeign() && isYounger(node) && !isExcluded());
-        if (!first && !accepted) {
+        if (!first && !accepted && outsiders.size() < MAX_OUTSIDERS) {
             of.onPrecedes();
         }
         return first;

@@ -1,14 +1,12 @@
 package io.barrel.p2p.spring.boot.test;
 
 import io.barrel.p2p.BarrelP2pConfig;
-import io.barrel.p2p.spring.boot.autoconfigure.P2pConnectionDetails;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -41,6 +39,9 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
     private static final String JDBC_DISCOVERY = P2pProperties.PREFIX + ".jdbc.discovery.enabled";
 
     private static final String CLUSTER_NAME = P2pProperties.PREFIX + ".cluster-name";
+
+    /** The bean that backs off if there are other {@code P2pConnectionDetails}. */
+    private static final String DEFAULT_CONNECTION_DETAILS = "p2pConnectionDetails";
 
     /** A test that sets one of these joins other nodes, and needs their cluster name. */
     private static final Set<String> SEED_PROPERTIES = Set.of(
@@ -135,8 +136,7 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
                 || SEED_PROPERTIES.stream()
                         .map(name -> P2pProperties.PREFIX + "." + name)
                         .anyMatch(property -> written.byTest(property) && !"".equals(environment.getProperty(property)))
-                || Stream.of(beans.getBeanNamesForType(P2pConnectionDetails.class, true, false))
-                        .anyMatch(bean -> !bean.equals("p2pConnectionDetails"));
+                || !beans.containsBeanDefinition(DEFAULT_CONNECTION_DETAILS);
     }
 
     private static String temporary(BeanFactory beans) {
