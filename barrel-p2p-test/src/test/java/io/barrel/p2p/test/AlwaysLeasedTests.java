@@ -4,8 +4,10 @@ import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
+import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.leader.LeaseArbiter;
 import io.barrel.p2p.leader.LeaseConfig;
@@ -272,14 +274,14 @@ class AlwaysLeasedTests {
 
     @Test
     void nodesThatReachEachOtherDoNotPoll() {
-        period = Duration.ofSeconds(3);
         begin(1, true);
         advance(10);
-        int before = database.statements;
-        advance(30);
-        assertThat(database.statements - before)
-                .as("two for each run, and a few more")
-                .isLessThan(60);
+        ReplicaEntry checkpoint = database.of(0).head(ScheduleReplica.NAME).entry();
+        advance(60);
+        assertThat(database.of(0).head(ScheduleReplica.NAME).entry())
+                .as("the checkpoint, which each reconciliation writes")
+                .isNotNull()
+                .isEqualTo(checkpoint);
     }
 
     @Test
