@@ -234,6 +234,16 @@ class RemindersInOutboxTests {
     }
 
     @Test
+    void transactionThatIsAbortedInALaterCallbackLeavesNothing() {
+        inTransaction(() -> {
+            a.schedule("a");
+            beforeCommit(() -> new JdbcTemplate(pool).execute("rollback"));
+        });
+
+        assertThat(firedFromTheRows()).isEmpty();
+    }
+
+    @Test
     void savepointsAndCancelledFuturesUndoTheirCalls() {
         transaction.executeWithoutResult(status -> {
             with(TransactionDefinition.PROPAGATION_NESTED).executeWithoutResult(inner -> {

@@ -138,6 +138,12 @@ public final class OutboxTable {
         return existed;
     }
 
+    /** Whether the transaction of the calling thread still has a row. In PostgreSQL, any statement fails once it was aborted. */
+    public boolean has(String id) {
+        String sql = database.dialect() == Dialect.POSTGRESQL ? "select ?" : "select 1 from p2p_outbox where id = ?";
+        return inTransaction(sql, text -> !transactional.queryForList(text, id).isEmpty());
+    }
+
     private static byte[] value(ReplicaEntry entry) {
         return Objects.requireNonNull(entry.value(), "the state of a reminder").toByteArray();
     }

@@ -20,6 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * The rows of one transaction. Each is inserted at its call, because a call may come too late for
@@ -47,6 +48,7 @@ final class OutboxTransaction implements TransactionSynchronization {
 
     private boolean committing;
     private boolean committed;
+    private boolean inDoubt;
 
     private record Key(String topic, String name) {}
 
@@ -140,6 +142,20 @@ final class OutboxTransaction implements TransactionSynchronization {
     @Override
     public void beforeCompletion() {
         beforeCompletion = calls.size();
+        List<TransactionSynchronization> all = TransactionSynchronizationManager.getSynchronizations();
+        if (committing && !equals(all.get(all.size() - 1))) {
+            inDoubt = calls.stream().filter(call -> call.hasRow).limit(1).anyMatch(this::hasLostRow);
+        }
+    }
+
+    /** If a later callback has caught the exception of a failed statement, the commit may roll back without an error. */
+    private boolean hasLostRow(Call<?> call) {
+        try {
+            return !table.has(call.id);
+        } catch (DataAccessException e) {
+            log.atDebug().setCause(e).log("The transaction with the row {} was aborted", call.id);
+            return true;
+        }
     }
 
     @Override
@@ -148,7 +164,8 @@ final class OutboxTransaction implements TransactionSynchronization {
     }
 
     @Override
-    public void afterCompletion(int status) {
+    public void afterCompletion(int reported) {
+        int status = inDoubt && reported == STATUS_COMMITTED ? STATUS_UNKNOWN : reported;
         for (int i = 0; i < calls.size(); i++) {
             Call<?> call = calls.get(i);
             if (call.hasRow && status == STATUS_COMMITTED) {
