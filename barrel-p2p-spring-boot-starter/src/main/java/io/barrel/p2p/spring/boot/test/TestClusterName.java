@@ -4,9 +4,9 @@ import io.barrel.p2p.BarrelP2pConfig;
 import io.barrel.p2p.spring.boot.internal.jdbc.Database;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -29,33 +29,35 @@ final class TestClusterName implements DisposableBean {
 
     private static final List<String> TABLES = List.of("p2p_node", "p2p_entry", "p2p_outbox", "p2p_run", "p2p_lease");
 
-    /** The numbers of the open contexts. */
-    private static final BitSet inUse = new BitSet();
+    /** The name of each open context. */
+    private static final List<String> inUse = new CopyOnWriteArrayList<>();
 
     private static final Logger logger = LoggerFactory.getLogger(TestClusterName.class);
 
-    private final int number;
+    private final String cluster;
     private final Database database;
 
     /** Takes a name; contexts with a {@code shared} one form a cluster. */
     TestClusterName(boolean shared, Database database) {
         this.database = database;
         synchronized (inUse) {
-            this.number = shared ? 0 : inUse.nextClearBit(1);
-            inUse.set(number);
+            int number = shared ? 0 : 1;
+            while (!shared && inUse.contains(OF_JVM + number)) {
+                number++;
+            }
+            this.cluster = OF_JVM + number;
+            inUse.add(cluster);
         }
     }
 
     BarrelP2pConfig applyTo(BarrelP2pConfig config) {
-        return config.toBuilder().clusterName(OF_JVM + number).build();
+        return config.toBuilder().clusterName(cluster).build();
     }
 
     /** Called after the node has stopped. */
     @Override
     public void destroy() {
-        synchronized (inUse) {
-            inUse.clear(number);
-        }
+        inUse.remove(cluster);
         String expired = PREFIX + Instant.now().minus(RETENTION).getEpochSecond();
         String generated = PREFIX + "__________-________-____-____-____-____________-%";
         for (String table : TABLES) {
@@ -64,7 +66,9 @@ final class TestClusterName implements DisposableBean {
             try {
                 for (String name :
                         database.autoCommit(jdbc -> jdbc.query(select, (row, index) -> row.getString(1), generated))) {
-                    if (name.startsWith(OF_JVM) ? isJvmExiting() : name.compareTo(expired) < 0) {
+                    if (name.startsWith(OF_JVM)
+                            ? isJvmExiting() && !inUse.contains(name)
+                            : name.compareTo(expired) < 0) {
                         database.autoCommit(jdbc -> jdbc.update(delete, name));
                     }
                 }
