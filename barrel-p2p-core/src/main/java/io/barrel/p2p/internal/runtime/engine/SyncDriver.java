@@ -43,7 +43,7 @@ final class SyncDriver {
     /** How long the hand-over to a peer may go on once the shared store has everything. */
     private static final long HAND_OVER_BESIDE_STORE_MILLIS = 3_000;
 
-    /** How long a stop waits for a shared store that fails or is silent. Docker kills a container after 10 s. */
+    /** How long a stop waits for a shared store that fails or is silent. A short restart fits into it. */
     private static final long STORE_PATIENCE_MILLIS = 6_000;
 
     private final NodeId self;

@@ -45,7 +45,6 @@ public final class JdbcLeaseArbiter implements LeaseArbiter, AutoCloseable {
         this.table = new LeaseTable(database);
         this.timeoutMillis = (int)
                 Math.max(1_000, Math.min(AutoCommitConnection.NETWORK_TIMEOUT_MILLIS, leaseDuration.toMillis() / 3));
-        // The lease of a lock may expire without another call. The next exchange then returns the connection.
         this.kept = new KeptConnection(
                 database,
                 timeoutMillis + AutoCommitConnection.CANCEL_MILLIS,

@@ -1,8 +1,11 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import io.barrel.p2p.internal.base.concurrent.DelayScheduler;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ final class KeptConnection {
     /** With a statement that runs into its timeout, and its retry, a connection is still held for less than a minute. */
     static final long PERIOD_MILLIS = 25_000;
 
+    /** How long a call waits for the exchange that it has begun. */
+    private static final long EXCHANGE_MILLIS = 200;
+
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.AutoCommitConnection");
 
     private final Database database;
@@ -28,8 +34,10 @@ final class KeptConnection {
     private final BooleanSupplier needed;
     private final ReentrantLock lock = new ReentrantLock(true);
     private final DelayScheduler timer = new DelayScheduler("barrel-p2p-jdbc-connection");
-    private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile AutoCommitConnection current;
+    private volatile long takenAt;
+    private @Nullable Future<?> nextCheck;
+    private @Nullable Future<?> exchange;
 
     /** Creates it without a connection. From its first call on, it keeps one while that is {@code needed}. */
     KeptConnection(Database database, int timeoutMillis, long periodMillis, BooleanSupplier needed) {
@@ -42,13 +50,29 @@ final class KeptConnection {
 
     /** As {@link AutoCommitConnection#call}. If the connection stays busy for that long, it takes another from the pool. */
     <T extends @Nullable Object> T call(long waitMillis, AutoCommitConnection.Work<T> work) {
+        exchangeEarly();
         if (!tryLock(waitMillis)) {
             return database.autoCommit(timeoutMillis, work);
         }
         try {
+            takenAt = current.isOpen() ? takenAt : System.nanoTime();
             return current.call(work);
         } finally {
             unlock();
+        }
+    }
+
+    /** The best moment is just before a call: if the pool has moved to another server, a lease is checked there at once. */
+    private void exchangeEarly() {
+        try {
+            Future<?> begun = current.isOpen() ? exchangeIfOlder(periodMillis * 7 / 10) : null;
+            if (begun != null) {
+                begun.get(EXCHANGE_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (ExecutionException | TimeoutException | CancellationException e) {
+            log.atDebug().setCause(e).log("A statement does not wait for the next connection");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
@@ -64,7 +88,7 @@ final class KeptConnection {
     private void unlock() {
         try {
             if (needed.getAsBoolean()) {
-                schedule(periodMillis);
+                checkLater();
             } else {
                 current.close();
             }
@@ -73,47 +97,66 @@ final class KeptConnection {
         }
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // the task handles its failures
-    private void schedule(long millis) {
-        if (scheduled.compareAndSet(false, true)) {
-            timer.schedule(this::exchange, millis);
+    private synchronized void checkLater() {
+        if (nextCheck == null) {
+            nextCheck = timer.schedule(this::check, periodMillis / 10);
         }
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // the task handles its failures
+    private void check() {
+        synchronized (this) {
+            nextCheck = null;
+        }
+        if (needed.getAsBoolean()) {
+            exchangeIfOlder(current.isOpen() ? periodMillis : 0);
+            checkLater();
+        } else if (tryLock(timeoutMillis)) {
+            unlock();
+        }
+    }
+
+    /** Returns the exchange if this call has begun one. */
+    private synchronized @Nullable Future<?> exchangeIfOlder(long millis) {
+        if (System.nanoTime() - takenAt < TimeUnit.MILLISECONDS.toNanos(millis)
+                || (exchange != null && !exchange.isDone())) {
+            return null;
+        }
+        exchange = timer.schedule(this::exchange, 0);
+        return exchange;
     }
 
     private void exchange() {
         AutoCommitConnection spare = new AutoCommitConnection(database, timeoutMillis);
-        long delayMillis = periodMillis / 10;
         try {
-            if (needed.getAsBoolean()) {
-                spare.open();
-            }
+            spare.open();
+            long openedAt = System.nanoTime();
             // A caller that has no connection may be waiting for this one.
             if (tryLock(current.isOpen() ? timeoutMillis : 0)) {
-                if (spare.isOpen()) {
-                    AutoCommitConnection old = current;
-                    current = spare;
-                    spare = old;
-                    delayMillis = periodMillis;
-                }
+                AutoCommitConnection old = current;
+                current = spare;
+                spare = old;
+                takenAt = openedAt;
                 unlock();
             }
         } catch (RuntimeException e) {
             log.atDebug().setCause(e).log("A connection is kept for longer: the pool has no other");
         } finally {
             spare.close();
-            scheduled.set(false);
-            if (current.isOpen() || needed.getAsBoolean()) {
-                schedule(delayMillis);
-            }
         }
     }
 
     /** Returns the connection, now or when its statement has ended. Called when it is no longer needed. */
     void close() {
+        synchronized (this) {
+            nextCheck = null;
+            if (exchange != null) {
+                exchange.cancel(true);
+            }
+        }
+        timer.stop();
         if (lock.tryLock()) {
             unlock();
         }
-        timer.stop();
-        scheduled.set(false);
     }
 }
