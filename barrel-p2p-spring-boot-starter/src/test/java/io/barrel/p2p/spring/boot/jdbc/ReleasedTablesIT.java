@@ -57,8 +57,8 @@ class ReleasedTablesIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** Sets the clocks of the node and the database to the next day, when no tombstone, job or run record has expired. */
-    private static final Duration CLOCK_OFFSET = Duration.between(Instant.now(), Instant.parse("2026-12-29T00:00:00Z"));
+    /** The time of the node and the database. No tombstone, job or run record has expired by then. */
+    private static final Instant NEXT_DAY = Instant.parse("2026-12-29T00:00:00Z");
 
     @AutoClose
     private NodeApplication shop;
@@ -85,9 +85,9 @@ class ReleasedTablesIT {
         }
 
         @Bean
-        BarrelP2p node(BarrelP2pConfig config) {
+        BarrelP2p node(BarrelP2pConfig config, @Value("${shop.clock-offset}") Duration offset) {
             NodeRuntime real = new QuicRuntime();
-            Clock clock = Clock.offset(real.clock(), CLOCK_OFFSET);
+            Clock clock = Clock.offset(real.clock(), offset);
             return BarrelP2p.create(config, (NodeRuntime) Proxy.newProxyInstance(
                     NodeRuntime.class.getClassLoader(),
                     new Class<?>[] {NodeRuntime.class},
@@ -112,11 +112,12 @@ class ReleasedTablesIT {
 
     @BeforeAll
     void restoreAndStart(@TempDir Path directory) throws IOException {
+        Duration offset = Duration.between(Instant.now(), NEXT_DAY);
         // With this search path, a function in the public schema hides the built-in one.
         String url = TestDatabase.POSTGRESQL.newDatabase() + "&currentSchema=public,pg_catalog";
         jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
         jdbc.execute("create function clock_timestamp() returns timestamptz language sql"
-                + " as $$ select pg_catalog.clock_timestamp() + interval '1 second' * " + CLOCK_OFFSET.toSeconds()
+                + " as $$ select pg_catalog.clock_timestamp() + interval '1 second' * " + offset.toSeconds()
                 + " $$");
         jdbc.execute(new ClassPathResource("released/postgresql-1538250.sql").getContentAsString(UTF_8));
         shop = NodeApplication.start(
@@ -124,6 +125,7 @@ class ReleasedTablesIT {
                 List.of(Infrastructure.class, Accounting.class),
                 directory,
                 "shop.url=" + url,
+                "shop.clock-offset=" + offset,
                 "spring.application.name=shop",
                 "barrel.p2p.node-name=shop-2@released",
                 "barrel.p2p.cookie=released",
