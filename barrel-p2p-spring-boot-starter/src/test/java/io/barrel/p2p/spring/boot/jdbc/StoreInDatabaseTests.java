@@ -159,12 +159,13 @@ class StoreInDatabaseTests {
             HikariDataSource pool = node.context.getBean(HikariDataSource.class);
             assertThat(prices(node).put("tea", "2")).succeedsWithin(PATIENCE);
             JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
-            jdbc.execute("alter table p2p_entry rename to away");
             // The pool shrinks, so it does not replace the connection that the store gives back.
             pool.setMaximumPoolSize(1);
             try (Connection transaction = pool.getConnection()) {
                 assertThat(transaction.isValid(0)).isTrue();
                 pool.getHikariPoolMXBean().softEvictConnections();
+                jdbc.execute(
+                        "select abort_session(session_id) from information_schema.sessions where session_id <> session_id()");
 
                 assertThat(prices(node).put("tea", "3"))
                         .failsWithin(PATIENCE)
@@ -172,7 +173,6 @@ class StoreInDatabaseTests {
                         .withMessageContaining("the pool has given no other");
             }
 
-            jdbc.execute("alter table away rename to p2p_entry");
             await().atMost(PATIENCE)
                     .untilAsserted(
                             () -> assertThat(prices(node).put("tea", "4")).succeedsWithin(PATIENCE));
