@@ -269,6 +269,46 @@ class StoreIdentityTests {
                 .hasMessageContaining("ran with a copy");
     }
 
+    @Test
+    void directoryOfACopyIsNotMergedBecauseTheOriginalChangesWhileItWaits() {
+        first.p2p().reminders().handle("mail", occurrence -> {});
+        cluster.acknowledge(first.p2p().reminders().schedule("mail", "often", Reminder.every(Duration.ofSeconds(2))));
+        cluster.nodes.pause(first);
+        Runnable production = database.backup();
+        TestNode laptop = cluster.ready(true);
+        put(laptop, "laptop", "1");
+        cluster.nodes.stop(laptop);
+        production.run();
+        cluster.nodes.resume(first);
+
+        assertThat(content(restart(laptop))).isEmpty();
+    }
+
+    @Test
+    void runningNodeKeepsOutOfTheTablesOfAnotherCluster() {
+        put(first, "production", "1");
+        cluster.nodes.remove(first);
+        Runnable production = database.backup();
+        empty.run();
+        TestNode laptop = cluster.ready(true);
+        put(laptop, "laptop", "1");
+        Runnable local = database.backup();
+
+        production.run();
+        cluster.nodes.advance(Duration.ofSeconds(11));
+
+        assertThat(cluster.failure(map(laptop).put("later", "1"))).hasMessageContaining("another cluster");
+        cluster.nodes.advance(DatabaseCluster.RECONCILE_PERIOD.multipliedBy(2));
+        assertThat(cluster.view(laptop).problem().orElseThrow()).contains("on-conflict");
+        assertThat(database.rows()).isOne();
+
+        local.run();
+        cluster.nodes.advance(Duration.ofSeconds(11));
+        put(laptop, "last", "1");
+        cluster.killAll();
+        assertThat(content(cluster.ready(true))).containsOnlyKeys("laptop", "later", "last");
+    }
+
     @ParameterizedTest
     @EnumSource
     void operatorDecidesAboutTheDirectoryOfAnotherDatabaseOnce(OnConflict choice) {

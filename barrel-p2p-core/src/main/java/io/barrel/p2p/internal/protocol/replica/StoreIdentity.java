@@ -114,11 +114,12 @@ public final class StoreIdentity {
     /**
      * What other nodes have decided about the loss of a counter; empty if none has. A node that ran before and after the
      * loss has written its entries again, so the table is no backup any more.
+     * That shows nothing about a directory without a row, which may have run with a copy.
      */
-    public Optional<OnConflict> verdict(long lost) {
-        if (Stream.concat(spanning(Kind.MERGED, lost), spanning(Kind.DIRECTORY, lost))
-                .findAny()
-                .isPresent()) {
+    public Optional<OnConflict> verdict(long directory, long lost) {
+        boolean outlived = counter(Kind.DIRECTORY, directory) != 0
+                && spanning(Kind.DIRECTORY, lost).findAny().isPresent();
+        if (outlived || spanning(Kind.MERGED, lost).findAny().isPresent()) {
             return Optional.of(OnConflict.MERGE);
         }
         return spanning(Kind.REVERTED, lost).findAny().map(row -> OnConflict.TABLE);

@@ -1,15 +1,20 @@
 package io.barrel.p2p.internal.runtime.storage;
 
+import io.barrel.p2p.internal.io.disk.DatabaseStateFile;
+import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
+import io.barrel.p2p.internal.protocol.replica.StoreCheckpoint;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 
 /** Reads and writes the rows of a {@link StoreIdentity}. Blocks and fails as the store does. */
 record IdentityTable(SharedStore store) {
@@ -44,6 +49,32 @@ record IdentityTable(SharedStore store) {
         long probe = Math.max(now(), readAll(directory).counter(Kind.PROBE, 0) + 1);
         write(Kind.STORE.row(0, StoreIdentity.FORMAT, storeId), Kind.PROBE.row(0, probe, 0));
         return Optional.of(readAll(directory)).filter(rows -> rows.counter(Kind.PROBE, 0) >= probe);
+    }
+
+    /**
+     * Whether tables with another id may take a directory's entries: they are unused, have taken entries of that id before,
+     * or were lately reconciled by nodes of its lineage.
+     *
+     * @param isOwnLineage takes the name of a state and its checkpoint
+     */
+    boolean isMove(
+            DatabaseStateFile from, Duration reconcilePeriod, BiPredicate<String, StoreCheckpoint> isOwnLineage) {
+        // In this order: a node that starts at the same time records the id before it writes anything else.
+        boolean unused = read(from.directoryId()).counter(Kind.LATEST, 0) == 0
+                && DurableStates.NAMES.stream()
+                        .allMatch(name -> store.digests(name).isEmpty());
+        StoreIdentity rows = readAll(from.directoryId());
+        if (unused || rows.counter(Kind.IMPORTED, from.storeId()) != 0) {
+            return true;
+        }
+        return rows.storeId() != 0
+                && DurableStates.NAMES.stream().anyMatch(name -> {
+                    SharedStore.Head head = store.head(name);
+                    StoreCheckpoint last = StoreCheckpoint.of(head.entry());
+                    return last != null
+                            && head.millis() - last.at() < 3 * reconcilePeriod.toMillis()
+                            && isOwnLineage.test(name, last);
+                });
     }
 
     /** Records what was decided about the commits that were lost after {@code since}, of which {@code lost} is one. */

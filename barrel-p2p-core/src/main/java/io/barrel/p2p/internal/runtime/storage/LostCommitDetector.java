@@ -6,10 +6,12 @@ import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.protocol.replica.OnConflict;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.internal.protocol.replica.StoreCheckpoint;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
 import java.nio.file.Path;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -23,20 +25,27 @@ final class LostCommitDetector {
     /** How often the counter is read at rest. */
     static final long PERIOD_MILLIS = 10_000;
 
+    static final String FOREIGN = "The DataSource now leads to the tables of another cluster, so this node does not"
+            + " use them. Correct it, or restart the node with barrel.p2p.jdbc.store.on-conflict";
+
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.store.SharedStore");
 
     private final SharedStoreConfig config;
     private final Path directory;
     private final Runnable onLoss;
+    private final Consumer<Boolean> onForeign;
 
     private DatabaseStateFile state;
     private long firstCounter;
+    private boolean foreign;
     private boolean diskFailing;
 
-    LostCommitDetector(SharedStoreConfig config, Path directory, Runnable onLoss) {
+    /** @param onForeign told when the tables become those of another environment, and when that ends */
+    LostCommitDetector(SharedStoreConfig config, Path directory, Runnable onLoss, Consumer<Boolean> onForeign) {
         this.config = config;
         this.directory = directory;
         this.onLoss = onLoss;
+        this.onForeign = onForeign;
         this.state = DatabaseStateFile.read(directory).orElseThrow();
     }
 
@@ -48,6 +57,13 @@ final class LostCommitDetector {
     boolean check(SharedStore store, boolean changed) {
         IdentityTable table = new IdentityTable(store);
         StoreIdentity rows = table.read(state.directoryId());
+        if (foreign != isForeign(table, rows)) {
+            foreign = !foreign;
+            onForeign.accept(foreign);
+        }
+        if (foreign) {
+            throw new IllegalStateException(FOREIGN);
+        }
         if (!isIntact(rows)) {
             boolean emptied = rows.storeId() == 0;
             rows = table.readCurrent(
@@ -63,6 +79,21 @@ final class LostCommitDetector {
             advance(table, rows);
         }
         return true;
+    }
+
+    private boolean isForeign(IdentityTable table, StoreIdentity rows) {
+        return state.storeId() != 0
+                && rows.storeId() != 0
+                && rows.storeId() != state.storeId()
+                && config.policy().get().onConflict() != OnConflict.MERGE
+                && !table.isMove(state, config.reconcilePeriod(), this::isOwnLineage);
+    }
+
+    private boolean isOwnLineage(String stateName, StoreCheckpoint found) {
+        return config.view()
+                .checkpoint(stateName)
+                .filter(own -> own.copy().lineage() == found.copy().lineage())
+                .isPresent();
     }
 
     private boolean isIntact(StoreIdentity rows) {

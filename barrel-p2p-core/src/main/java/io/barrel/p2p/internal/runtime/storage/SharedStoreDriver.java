@@ -106,8 +106,12 @@ public final class SharedStoreDriver {
         this.writer = new SharedStoreWriter(
                 calls, view, loop, clock, Math.min(memory, GroupCommit.MAX_PENDING_BYTES), () -> listener.run());
         this.reconciliations = new ReconciliationLog(view);
-        LostCommitDetector detector =
-                new LostCommitDetector(config, directory, () -> requests.post(this::onCommitsLost));
+        LostCommitDetector detector = new LostCommitDetector(
+                config,
+                directory,
+                () -> requests.post(this::onCommitsLost),
+                foreign ->
+                        requests.post(foreign ? () -> refuseWrites(LostCommitDetector.FOREIGN) : this::releaseWrites));
         this.restores = new RestoreMonitor(detector, calls, loop, this::reconcile);
         this.endedReminders = new EndedReminders(disk, IncidentFile.in(directory), view);
     }

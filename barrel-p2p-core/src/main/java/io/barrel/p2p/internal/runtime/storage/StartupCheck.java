@@ -9,7 +9,6 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStore;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
-import io.barrel.p2p.internal.protocol.replica.StoreCheckpoint;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity;
 import io.barrel.p2p.internal.protocol.replica.StoreIdentity.Kind;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -133,14 +132,8 @@ public final class StartupCheck {
     }
 
     private void onOtherStore(@Nullable OnConflict chosen) {
-        // In this order, because a node that starts at the same time records the id before it writes anything else.
-        boolean unused = table.read(state.directoryId()).counter(Kind.LATEST, 0) == 0
-                && DurableStates.NAMES.stream()
-                        .allMatch(name -> table.store().digests(name).isEmpty());
-        StoreIdentity rows = table.readAll(state.directoryId());
-        boolean moved = unused
-                || rows.counter(Kind.IMPORTED, state.storeId()) != 0
-                || (rows.storeId() != 0 && isUsedByOwnLineage());
+        boolean moved =
+                table.isMove(state, config.reconcilePeriod(), (name, last) -> last.hasLineageOf(disk.entries(name)));
         String cause = "The data directory %s last ran with another database or cluster-name (store id %x)."
                 .formatted(directory, state.storeId());
         if (moved || require(chosen, cause) == OnConflict.MERGE) {
@@ -164,17 +157,6 @@ public final class StartupCheck {
         return chosen;
     }
 
-    /** Whether nodes with the directory's lineage have lately reconciled the table. */
-    private boolean isUsedByOwnLineage() {
-        return DurableStates.NAMES.stream().anyMatch(name -> {
-            SharedStore.Head head = table.store().head(name);
-            StoreCheckpoint last = StoreCheckpoint.of(head.entry());
-            return last != null
-                    && head.millis() - last.at() < 3 * config.reconcilePeriod().toMillis()
-                    && last.hasLineageOf(disk.entries(name));
-        });
-    }
-
     private void onCounterMissing(StoreIdentity rows, @Nullable OnConflict chosen) {
         long lost = state.counter();
         OptionalLong since = rows.lostSince(state.directoryId(), lost);
@@ -191,8 +173,10 @@ public final class StartupCheck {
             verdict = require(chosen, cause);
         } else {
             cause = IdentityTable.describeLoss(since.getAsLong(), lost);
-            verdict = Optional.ofNullable(chosen).or(() -> rows.verdict(lost)).orElseGet(this::awaitVerdict);
-            if (rows.verdict(lost).isEmpty()) {
+            verdict = Optional.ofNullable(chosen)
+                    .or(() -> rows.verdict(state.directoryId(), lost))
+                    .orElseGet(this::awaitVerdict);
+            if (rows.verdict(state.directoryId(), lost).isEmpty()) {
                 table.recordLoss(verdict, since.getAsLong(), lost);
             }
         }
@@ -211,7 +195,7 @@ public final class StartupCheck {
         Optional<OnConflict> verdict = Optional.empty();
         for (int second = 0; second < WAIT_SECONDS && verdict.isEmpty(); second++) {
             sleep.accept(Duration.ofSeconds(1));
-            verdict = table.readAll(state.directoryId()).verdict(state.counter());
+            verdict = table.readAll(state.directoryId()).verdict(state.directoryId(), state.counter());
         }
         return verdict.orElse(OnConflict.TABLE);
     }
