@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -29,18 +30,28 @@ public record DatabaseStateFile(long storeId, long directoryId, long counter) {
      */
     public static Optional<DatabaseStateFile> read(Path directory) {
         Path file = directory.resolve(NAME);
-        return Optional.ofNullable(DataDirectory.read(file, HEADER))
-                .map(FORMAT::matcher)
-                .map(fields -> {
-                    if (!fields.matches()) {
-                        throw DataDirectory.damaged(
-                                file, new MalformedInputException("expected the line '" + HEADER + "' and three more"));
-                    }
-                    return new DatabaseStateFile(
-                            Long.parseUnsignedLong(fields.group(1), 16),
-                            Long.parseUnsignedLong(fields.group(2), 16),
-                            Long.parseLong(fields.group(3)));
-                });
+        try {
+            return Optional.ofNullable(DataDirectory.read(file, HEADER)).map(DatabaseStateFile::parse);
+        } catch (MalformedInputException e) {
+            throw DataDirectory.damaged(file, e);
+        }
+    }
+
+    static DatabaseStateFile parse(String text) {
+        Matcher fields = FORMAT.matcher(text);
+        if (!fields.matches()) {
+            throw new MalformedInputException("expected the line '" + HEADER + "' and three more");
+        }
+        return new DatabaseStateFile(
+                Long.parseUnsignedLong(fields.group(1), 16),
+                Long.parseUnsignedLong(fields.group(2), 16),
+                Long.parseLong(fields.group(3)));
+    }
+
+    byte[] format() {
+        return "%s\nstore %x\ndirectory %x\ncounter %s\n"
+                .formatted(HEADER, storeId, directoryId, counter)
+                .getBytes(StandardCharsets.US_ASCII);
     }
 
     /** The same directory with another store id or counter. */
@@ -54,9 +65,8 @@ public record DatabaseStateFile(long storeId, long directoryId, long counter) {
      * @throws NodeStartException if it cannot be written
      */
     public void write(Path directory) {
-        String text = "%s\nstore %x\ndirectory %x\ncounter %s\n".formatted(HEADER, storeId, directoryId, counter);
         try {
-            new SecureFiles().write(directory.resolve(NAME), text.getBytes(StandardCharsets.US_ASCII));
+            new SecureFiles().write(directory.resolve(NAME), format());
         } catch (IOException e) {
             throw DataDirectory.notWritable(directory, e);
         }

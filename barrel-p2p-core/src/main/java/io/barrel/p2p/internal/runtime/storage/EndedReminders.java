@@ -4,7 +4,6 @@ import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedRow;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreInput;
-import io.barrel.p2p.internal.protocol.replica.SharedStoreOutput;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
@@ -49,20 +48,17 @@ final class EndedReminders {
         }
     }
 
-    void onOutput(String stateName, SharedStoreOutput output) {
-        if (repairId == 0 || !stateName.equals(ScheduleReplica.NAME)) {
-            return;
-        }
-        if (output instanceof SharedStoreOutput.Repair repair) {
-            onRepair(repair.write());
-        }
-        if (output instanceof SharedStoreOutput.Reconciled result && result.id() >= repairId) {
+    void onReconciled(String stateName, long id) {
+        if (stateName.equals(ScheduleReplica.NAME) && id >= repairId) {
             repairId = 0;
             flush();
         }
     }
 
-    private void onRepair(List<SharedRow> written) {
+    void onRepair(String stateName, List<SharedRow> written) {
+        if (page.isEmpty() || !stateName.equals(ScheduleReplica.NAME)) {
+            return;
+        }
         Set<ByteString> removed = written.stream()
                 .filter(SharedRow::isRemoval)
                 .map(row -> row.entry().key())

@@ -75,7 +75,7 @@ final class ReconciliationLog {
                     .log(
                             "The database was restored or not in use, and is older than the tombstones of the cluster. {} rows"
                                     + " of {} that the cluster does not have are set aside. They were probably removed"
-                                    + " meanwhile; if not: update p2p_entry set set_aside = false",
+                                    + " meanwhile; if not, set set_aside = false in the table of entries",
                             rows,
                             DurableStates.noun(stateName));
         }

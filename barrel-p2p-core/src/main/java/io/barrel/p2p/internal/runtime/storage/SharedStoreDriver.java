@@ -128,7 +128,6 @@ public final class SharedStoreDriver {
 
     /** Applies an output of a state. */
     public void apply(String stateName, SharedStoreOutput output) {
-        endedReminders.onOutput(stateName, output);
         if (output instanceof SharedStoreOutput.Write write) {
             if (!writer.enqueue(stateName, write.row())) {
                 onOverflow(stateName);
@@ -144,6 +143,7 @@ public final class SharedStoreDriver {
         } else if (output instanceof SharedStoreOutput.ReadRows read) {
             call(stateName, store -> new SharedStoreInput.RowsRead(store.read(stateName, read.buckets())));
         } else if (output instanceof SharedStoreOutput.Repair repair) {
+            endedReminders.onRepair(stateName, repair.write());
             SharedStore.SkewLimit skewLimit = clock.get();
             call(stateName, store -> {
                 store.delete(stateName, repair.delete());
@@ -154,6 +154,7 @@ public final class SharedStoreDriver {
         } else if (output instanceof SharedStoreOutput.ForeignLineage foreign) {
             reconciliations.onForeignLineage(stateName, foreign.entries());
         } else if (output instanceof SharedStoreOutput.Reconciled result) {
+            endedReminders.onReconciled(stateName, result.id());
             reconciliations.onReconciled(stateName, result);
             overflowed.computeIfPresent(stateName, (name, id) -> id <= result.id() ? null : id);
             draining.computeIfPresent(stateName, (name, id) -> id <= result.id() ? null : id);

@@ -1,0 +1,18 @@
+package io.barrel.p2p.internal.io.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.barrel.p2p.fuzz.DecoderContract;
+import java.nio.charset.StandardCharsets;
+
+class DatabaseStateFileFuzzTests {
+
+    @FuzzTest
+    void stateThatIsReadIsWrittenTheSame(byte[] input) {
+        DecoderContract.decoded(() -> DatabaseStateFile.parse(new String(input, StandardCharsets.UTF_8)))
+                .ifPresent(state -> assertThat(
+                                DatabaseStateFile.parse(new String(state.format(), StandardCharsets.US_ASCII)))
+                        .isEqualTo(state));
+    }
+}
