@@ -115,8 +115,9 @@ public final class RunAdmission implements AutoCloseable {
     /** A run got no connection, or could not write its record. */
     public synchronized void onFailure(Throwable cause) {
         if (failure == null && !closed) {
+            Throwable root = NestedExceptionUtils.getMostSpecificCause(cause);
             failure = "This node leaves methods with exactlyOnce to other nodes until it can write to the database: "
-                    + NestedExceptionUtils.getMostSpecificCause(cause);
+                    + (root instanceof InterruptedException ? "the pool gave no connection in time" : root);
             log.atWarn().log("{}", failure);
             publish();
             probeLater();
