@@ -70,6 +70,7 @@ public interface NodeRegistry extends DiscoveryBackend {
     enum Cause {
         UNREACHABLE,
         COPIED_DATABASE,
+        UNVERIFIED,
         OTHER_COOKIE
     }
 
@@ -85,8 +86,12 @@ public interface NodeRegistry extends DiscoveryBackend {
     /** What this node tells a peer in a handshake. */
     NodeRegistration registration(NodeId peer);
 
-    /** Reads the rows again. Writes nothing while the node is withdrawn. */
-    void refresh(Update update) throws IOException;
+    /**
+     * Reads the rows again. Writes nothing while the node is withdrawn.
+     *
+     * @return whether they show a renewal that this call has made, which a replica that lags does not
+     */
+    boolean refresh(Update update) throws IOException;
 
     Owner owner();
 

@@ -49,11 +49,16 @@ final class RefusalGate {
         if (state == State.ACCEPTED) {
             return result;
         }
+        if (registry != null && !registry.isExcluded() && registry.isUnverified()) {
+            // The node waits as a refused one does, but needs its row to be admitted.
+            enter(State.NOT_REFUSED);
+            return ContactSearchResult.OUTNUMBERED;
+        }
         ContactSearchResult verdict = isExcluded() ? ContactSearchResult.OUTNUMBERED : result;
         boolean refused = verdict == ContactSearchResult.OUTNUMBERED
                 || (verdict == ContactSearchResult.REFUSED && !hasNeighbours);
-        // A search proves that there is nobody only if this node was listed meanwhile.
-        boolean unlisted = registry != null && state == State.REFUSED;
+        // A search proves that there is nobody only if this node was listed meanwhile, and the others could be.
+        boolean unlisted = registry != null && (state == State.REFUSED || registry.expectsRenewals());
         enter(refused ? State.REFUSED : State.NOT_REFUSED);
         return unlisted && !refused ? ContactSearchResult.UNANSWERED : verdict;
     }

@@ -27,6 +27,9 @@ final class RegistryEvidence {
     /** A node that is refused tries again within this time. */
     private static final long RETRY_MILLIS = 120_000;
 
+    /** A starting node dials its contacts again within this time. */
+    private static final long REDIAL_MILLIS = 12_000;
+
     private Peer peer;
     private @Nullable Row row;
 
@@ -42,6 +45,10 @@ final class RegistryEvidence {
     private @Nullable AuthFailure refusal;
     private long refusedSince;
     private long refusedAt;
+
+    private boolean unverified;
+    private long unverifiedSince;
+    private long unverifiedAt;
 
     /** Whether the row was not renewed although the node had reason to. */
     private boolean frozen;
@@ -80,6 +87,8 @@ final class RegistryEvidence {
         if (now - refusedAt > (isCopy() ? NodeRegistry.EXPIRY.toMillis() : RETRY_MILLIS)) {
             refusal = null;
         }
+        unverified &= next != null && now - unverifiedAt < REDIAL_MILLIS;
+        precedes &= now - refusedAt < NodeRegistry.EXPIRY.toMillis();
         frozen = refusal != null
                 && !usesDatabase
                 && next != null
@@ -99,9 +108,21 @@ final class RegistryEvidence {
 
     /** One of the two nodes has refused the other. A node that does so, and leaves its row as it is, has another table. */
     void onRefusal(AuthFailure reason, long now) {
+        unverified = false;
         refusedSince = refusal == null ? now : refusedSince;
         refusedAt = now;
         refusal = frozen || isCopy() ? AuthFailure.DATABASE_MISMATCH : reason;
+    }
+
+    /** A dial has failed only because one of the two nodes could not use its table. */
+    void onUnverified(long now) {
+        unverifiedSince = unverified ? unverifiedSince : now;
+        unverifiedAt = now;
+        unverified = row != null && !isCopy();
+    }
+
+    boolean isUnverified() {
+        return unverified;
     }
 
     /** The node has registered while this one ran, so its row is no copy. */
@@ -121,7 +142,7 @@ final class RegistryEvidence {
     /**
      * Whether this node must stay out, even while the other one restarts.
      *
-     * @param foreign whether the registry is on record as that of another cookie: then it must do so for good
+     * @param foreign whether the registry is on record as that of another cookie: then it must do so for longer
      */
     boolean excludes(boolean foreign) {
         return precedes && !isCopy() && (refusal != null || (foreign && usesDatabase));
@@ -147,6 +168,8 @@ final class RegistryEvidence {
             cause = Cause.COPIED_DATABASE;
         } else if (usesDatabase && (refusal == AuthFailure.COOKIE_MISMATCH || excludes(foreign))) {
             cause = Cause.OTHER_COOKIE;
+        } else if (unverified && unverifiedAt - unverifiedSince >= JOIN_MILLIS) {
+            cause = Cause.UNVERIFIED;
         } else if (renewals >= RENEWALS_OF_A_SPLIT && renewedAt - renewingSince >= JOIN_MILLIS) {
             cause = Cause.UNREACHABLE;
         }

@@ -58,6 +58,7 @@ public final class RegistryMonitor implements RegistryCheck {
     /** Who waits for a read that has not begun; each is told whether it succeeded. */
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
 
+    private final long startedAt;
     private boolean reading;
     private boolean renewalDue;
     private boolean suspended;
@@ -80,7 +81,8 @@ public final class RegistryMonitor implements RegistryCheck {
         this.worker = worker;
         this.roster = roster;
         this.dial = dial;
-        this.prunedAt = loop.now();
+        this.startedAt = loop.now();
+        this.prunedAt = startedAt;
         this.undisputedSince = prunedAt;
     }
 
@@ -117,6 +119,7 @@ public final class RegistryMonitor implements RegistryCheck {
                         of -> isMember(of.peer().node()) || (of.isEmpty() && (accepted || !of.excludes(isForeign()))));
         List<Finding> findings = outsiders.values().stream()
                 .flatMap(of -> of.finding(isForeign()).stream())
+                .filter(finding -> !accepted || finding.cause() != NodeRegistry.Cause.UNVERIFIED)
                 .filter(finding -> !suspended || finding.cause() != NodeRegistry.Cause.UNREACHABLE)
                 .toList();
         if (findings.stream().anyMatch(finding -> finding.cause() != NodeRegistry.Cause.COPIED_DATABASE)) {
@@ -153,13 +156,7 @@ public final class RegistryMonitor implements RegistryCheck {
                 accepted && !claimed && (!isForeign() || readAt - undisputedSince >= NodeRegistry.EXPIRY.toMillis());
         List<Consumer<Boolean>> callers = List.copyOf(waiting);
         waiting.clear();
-        execute(worker, () -> {
-            boolean done = refresh(update, claims);
-            execute(loop, () -> {
-                claimed |= claims && done;
-                onRead(done, callers);
-            });
-        });
+        execute(worker, () -> refresh(update, claims, callers));
     }
 
     private Update nextUpdate() {
@@ -176,16 +173,19 @@ public final class RegistryMonitor implements RegistryCheck {
     }
 
     /** On the worker. The registry reports its failures itself. */
-    private boolean refresh(Update update, boolean claims) {
+    private void refresh(Update update, boolean claims, List<Consumer<Boolean>> callers) {
         try {
-            registry.refresh(update);
+            boolean current = registry.refresh(update);
             if (claims) {
                 registry.claim();
             }
-            return true;
+            execute(loop, () -> {
+                claimed |= claims;
+                onRead(true, current, callers);
+            });
         } catch (IOException e) {
             log.atDebug().setCause(e).log("Cannot use {}", registry.location());
-            return false;
+            execute(loop, () -> onRead(false, false, callers));
         }
     }
 
@@ -197,7 +197,7 @@ public final class RegistryMonitor implements RegistryCheck {
         }
     }
 
-    private void onRead(boolean done, List<Consumer<Boolean>> callers) {
+    private void onRead(boolean done, boolean current, List<Consumer<Boolean>> callers) {
         reading = false;
         renewalDue |= !done;
         if (done) {
@@ -205,14 +205,14 @@ public final class RegistryMonitor implements RegistryCheck {
         } else {
             outsiders.values().forEach(of -> of.onReadFailed(loop.now()));
         }
-        callers.forEach(caller -> caller.accept(done));
+        callers.forEach(caller -> caller.accept(current));
         review();
         if (!waiting.isEmpty()) {
             read();
         }
     }
 
-    /** Calls back once, with whether a read that began after this call has succeeded in time. */
+    /** Calls back once, with whether a renewal that began after this call was read back in time. */
     private void afterRead(Consumer<Boolean> callback) {
         AtomicBoolean called = new AtomicBoolean();
         Consumer<Boolean> once = done -> {
@@ -220,6 +220,7 @@ public final class RegistryMonitor implements RegistryCheck {
                 callback.accept(done);
             }
         };
+        renewalDue = true;
         waiting.add(once);
         loop.schedule(
                 () -> {
@@ -321,7 +322,10 @@ public final class RegistryMonitor implements RegistryCheck {
         AuthFailure reason = failure.authentication();
         review();
         RegistryEvidence of = node == null ? null : outsiders.get(node);
-        if (node == null || reason == null || of == null || !failure.responded()) {
+        if (of != null && reason == AuthFailure.DATABASE_UNAVAILABLE) {
+            of.onUnverified(loop.now());
+        }
+        if (node == null || reason == null || of == null || !failure.responded() || !failure.isRefusal()) {
             return reason == AuthFailure.DATABASE_MISMATCH;
         }
         of.onRefusal(reason, loop.now());
@@ -338,6 +342,17 @@ public final class RegistryMonitor implements RegistryCheck {
     /** Whether the registry is that of a cluster with another cookie, whether or not one of its nodes answers now. */
     public boolean isExcluded() {
         return !accepted && outsiders.values().stream().anyMatch(of -> of.excludes(isForeign()));
+    }
+
+    /** Whether a listed node would admit this one, if it could find it in its table. */
+    public boolean isUnverified() {
+        return outsiders.values().stream().anyMatch(RegistryEvidence::isUnverified);
+    }
+
+    /** Whether expired rows may be those of running nodes, which renew them now that an outage has ended. */
+    public boolean expectsRenewals() {
+        return loop.now() - startedAt < 2 * DOUBT_MILLIS
+                && registry.rows().values().stream().anyMatch(Row::isExpired);
     }
 
     /** The row of a refused node is withdrawn, once the cluster has had a moment to see it. */

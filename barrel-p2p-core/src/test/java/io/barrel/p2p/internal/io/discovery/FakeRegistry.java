@@ -24,6 +24,7 @@ public final class FakeRegistry implements NodeRegistry {
     public Owner owner = Owner.UNKNOWN;
     public long now;
     public boolean down;
+    public boolean lags;
     public boolean claimed;
     private final List<Contact> contacts;
     private final Map<NodeId, Row> rows = new HashMap<>();
@@ -59,7 +60,7 @@ public final class FakeRegistry implements NodeRegistry {
     }
 
     @Override
-    public void refresh(Update update) throws IOException {
+    public boolean refresh(Update update) throws IOException {
         if (down) {
             throw new IOException("it is down");
         }
@@ -67,6 +68,7 @@ public final class FakeRegistry implements NodeRegistry {
         rows.clear();
         table.forEach((node, row) ->
                 rows.put(node, new Row(node, row.address(), row.startedAt(), row.renewedAt(), now - row.renewedAt())));
+        return !lags && update != Update.NONE && update != Update.SUSPEND;
     }
 
     @Override

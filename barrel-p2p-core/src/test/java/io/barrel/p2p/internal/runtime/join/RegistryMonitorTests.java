@@ -186,11 +186,15 @@ class RegistryMonitorTests {
         monitor.setRefused(true);
         run(10, OLDER);
         registry.table.clear();
-        pass(3_600);
+        pass(570);
 
         assertThat(monitor.isExcluded()).isTrue();
         assertThat(registry.updates).endsWith(Update.SUSPEND);
         assertThat(registry.findings).extracting(Finding::cause).containsExactly(Cause.OTHER_COOKIE);
+
+        pass(60);
+        assertThat(monitor.isExcluded()).isFalse();
+        assertThat(registry.findings).isEmpty();
     }
 
     @Test
@@ -210,6 +214,13 @@ class RegistryMonitorTests {
         assertThat(registry.claimed).isFalse();
         pass(20);
         assertThat(registry.claimed).isTrue();
+    }
+
+    @Test
+    void replicaThatLagsIsNoProofOfACopy() {
+        registry.lags = true;
+
+        assertThat(admit(FakeRegistry.STORE_ID, YOUNGER, false, 0)).isEqualTo("database_unavailable");
     }
 
     private boolean isRefusalIgnored() {

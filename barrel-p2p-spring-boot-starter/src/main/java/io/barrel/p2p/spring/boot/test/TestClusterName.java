@@ -51,7 +51,7 @@ final class TestClusterName implements DisposableBean {
     }
 
     BarrelP2pConfig applyTo(BarrelP2pConfig config) {
-        return config.toBuilder().clusterName(cluster).build();
+        return config.toBuilder().clusterName(cluster).contactNodes(List.of()).build();
     }
 
     /** Called after the node has stopped. */

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
@@ -21,6 +22,7 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.util.ClassUtils;
 
 /**
  * Overrides the properties in the application's configuration that decide where its node listens and which nodes it meets, and gives the
@@ -40,8 +42,8 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
 
     private static final String CLUSTER_NAME = P2pProperties.PREFIX + ".cluster-name";
 
-    /** The bean that backs off if there are other {@code P2pConnectionDetails}. */
-    private static final String DEFAULT_CONNECTION_DETAILS = "p2pConnectionDetails";
+    /** By name, because nothing imports its package. */
+    private static final String CONNECTION_DETAILS = "io.barrel.p2p.spring.boot.autoconfigure.P2pConnectionDetails";
 
     /** A test that sets one of these joins other nodes, and needs their cluster name. */
     private static final Set<String> SEED_PROPERTIES = Set.of(
@@ -130,13 +132,28 @@ record TestNodeContextCustomizer(TestOutput output) implements ContextCustomizer
         });
     }
 
-    private static boolean namesCluster(
+    private boolean namesCluster(
             TestPropertyOverrides written, ConfigurableListableBeanFactory beans, ConfigurableEnvironment environment) {
         return written.byTest(CLUSTER_NAME)
                 || SEED_PROPERTIES.stream()
                         .map(name -> P2pProperties.PREFIX + "." + name)
                         .anyMatch(property -> written.byTest(property) && !"".equals(environment.getProperty(property)))
-                || !beans.containsBeanDefinition(DEFAULT_CONNECTION_DETAILS);
+                || Stream.of(beans.getBeanNamesForType(
+                                ClassUtils.resolveClassName(
+                                        CONNECTION_DETAILS, getClass().getClassLoader()),
+                                true,
+                                false))
+                        .anyMatch(bean -> isOfTest(beans, bean));
+    }
+
+    private boolean isOfTest(ConfigurableListableBeanFactory beans, String bean) {
+        String factory = beans.containsBeanDefinition(bean)
+                ? beans.getBeanDefinition(bean).getFactoryBeanName()
+                : null;
+        Class<?> type = beans.getType(factory == null ? bean : factory, false);
+        return type != null
+                && !output.directories().isEmpty()
+                && output.equals(TestOutput.of(ClassUtils.getUserClass(type)));
     }
 
     private static String temporary(BeanFactory beans) {

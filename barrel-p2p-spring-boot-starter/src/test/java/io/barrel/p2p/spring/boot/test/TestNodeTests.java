@@ -27,6 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
@@ -163,6 +164,14 @@ class TestNodeTests {
     }
 
     @Test
+    void connectionDetailsOfTheTestKeepTheNameOfTheirCluster() {
+        in(
+                WithDatabaseAndDetails.class,
+                context -> assertThat(context.getBean(BarrelP2pConfig.class).clusterName())
+                        .isEqualTo("orders"));
+    }
+
+    @Test
     void testThatNamesItsClusterMeetsNobodyThroughTheDatabase() {
         in(WithClusterName.class, context -> {
             assertThat(context.getBean(BarrelP2pConfig.class).clusterName()).isEqualTo("mine");
@@ -208,6 +217,9 @@ class TestNodeTests {
             properties = APPLICATION)
     @ActiveProfiles("database")
     static class WithDatabase {}
+
+    @Import(Contacts.class)
+    static class WithDatabaseAndDetails extends WithDatabase {}
 
     @TestPropertySource(properties = "barrel.p2p.contact-nodes=")
     static class WithOtherContext extends WithDatabase {}

@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -43,6 +45,9 @@ public final class JdbcDiscovery implements NodeRegistry {
                     row -> Math.max(FRESH.toMillis(), row.ageMillis()))
             .thenComparingLong(Row::startedAt)
             .thenComparing(row -> row.node().value());
+
+    /** The resolution of a database's clock, at worst. */
+    private static final long CLOCK_TICK_MILLIS = 20;
 
     private final Database database;
     private final NodeTable table;
@@ -152,21 +157,23 @@ public final class JdbcDiscovery implements NodeRegistry {
     }
 
     @Override
-    public void refresh(Update update) throws IOException {
+    public boolean refresh(Update update) throws IOException {
         Peer peer = self();
         if (withdrawn) {
             throw new IOException("this node has left");
         }
+        AtomicBoolean current = new AtomicBoolean();
         execute(() -> {
             if (update == Update.SUSPEND && !suspended) {
                 unregister(peer);
             }
             suspended = update == Update.SUSPEND;
-            read(peer, update != Update.NONE);
+            current.set(read(peer, update != Update.NONE));
             if (update == Update.RENEW_AND_PRUNE || rows.size() > NodeTable.MAX_ROWS / 2) {
                 table.deleteExpired();
             }
         });
+        return current.get();
     }
 
     private Peer self() throws IOException {
@@ -177,7 +184,8 @@ public final class JdbcDiscovery implements NodeRegistry {
         return peer;
     }
 
-    private void read(Peer peer, boolean renew) {
+    private boolean read(Peer peer, boolean renew) {
+        long begun = System.nanoTime();
         if (recordedTag < 0 && settings.store() != null) {
             cookieTag = tagOf(settings.auth().get());
             recordedTag = table.readCookieTag();
@@ -192,10 +200,12 @@ public final class JdbcDiscovery implements NodeRegistry {
         table.read().forEach(row -> read.put(row.node(), row));
         Row own = read.remove(peer.node());
         if (listsItself && !writes && (own == null || own.isExpired() || own.startedAt() < startedAt)) {
-            read(peer, true);
-        } else {
-            rows = Map.copyOf(read);
+            return read(peer, true);
         }
+        rows = Map.copyOf(read);
+        return writes
+                && own != null
+                && own.ageMillis() <= TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun) + CLOCK_TICK_MILLIS;
     }
 
     private void unregister(Peer peer) {

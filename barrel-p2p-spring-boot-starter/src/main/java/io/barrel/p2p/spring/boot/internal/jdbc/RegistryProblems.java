@@ -63,6 +63,15 @@ final class RegistryProblems {
                                 + " nothing, and each serves its own database.",
                         "If the database has moved, start the nodes of the new one with barrel.p2p.jdbc.moved=true."
                                 + " Otherwise keep the other environment out of the seed nodes.");
+            case UNVERIFIED ->
+                Problem.error(
+                        "database_unverified",
+                        "database",
+                        name,
+                        "This node cannot join " + node
+                                + ": one of them cannot use its database, so they may have different ones.",
+                        "Restore that node's access to the database. If it is lost for good, start the new nodes with"
+                                + " barrel.p2p.jdbc.moved=true.");
             case OTHER_COOKIE ->
                 Problem.error(
                         "database_shared",

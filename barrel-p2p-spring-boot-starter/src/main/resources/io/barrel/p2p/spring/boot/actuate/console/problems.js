@@ -18,6 +18,7 @@ const TITLES = {
     database_routing: "Routed to a tenant",
     database_diverged: "Database was restored or replaced",
     database_copied: "Database is a copy",
+    database_unverified: "Database of a peer is unknown",
     database_shared: "Tables are shared",
     node_unreachable: "Node is unreachable",
     not_synchronized: "Not synchronized",

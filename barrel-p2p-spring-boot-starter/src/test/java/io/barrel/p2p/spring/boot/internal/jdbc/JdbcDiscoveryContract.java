@@ -109,7 +109,7 @@ abstract class JdbcDiscoveryContract {
         JdbcDiscovery a = started("a");
 
         assertThat(found(a)).containsExactly("alive");
-        a.refresh(NodeRegistry.Update.RENEW_AND_PRUNE);
+        assertThat(a.refresh(NodeRegistry.Update.RENEW_AND_PRUNE)).isTrue();
         assertThat(rows()).containsExactlyInAnyOrder("a@h", "alive@h");
     }
 
