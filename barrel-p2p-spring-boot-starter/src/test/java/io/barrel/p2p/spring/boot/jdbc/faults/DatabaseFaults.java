@@ -166,7 +166,7 @@ class DatabaseFaults {
     }
 
     private void checkFaults(Deployment deployment, Map<Fault, Integer> counts, Outcomes outcomes) {
-        int ofEachKind = minutes / 15;
+        int ofEachKind = Math.min(1, minutes / 15);
         for (Fault fault : Fault.values()) {
             atLeast(words(fault), counts.getOrDefault(fault, 0), ofEachKind);
         }

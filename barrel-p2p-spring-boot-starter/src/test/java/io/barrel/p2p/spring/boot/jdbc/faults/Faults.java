@@ -74,7 +74,10 @@ final class Faults {
         this.random = random;
     }
 
-    /** Plays for about that long, and replaces all nodes after each quarter but the last. Leaves everything healed. */
+    /**
+     * Plays for about that long, and replaces all nodes after each quarter but the last. On a slow machine it goes on until
+     * each kind has come once. Leaves everything healed.
+     */
     void play(Duration duration, Operations operations) throws Exception {
         int rounds = 0;
         long begin = System.nanoTime();
@@ -90,6 +93,12 @@ final class Faults {
                     operations.playNext();
                 }
             } while (System.nanoTime() - begin < duration.toNanos() / 4 * (quarter + 1));
+        }
+        while (counts.size() < Fault.values().length) {
+            round();
+        }
+        while (deployment.guarantees && operations.counts.size() < Operations.Operation.values().length) {
+            operations.playNext();
         }
     }
 

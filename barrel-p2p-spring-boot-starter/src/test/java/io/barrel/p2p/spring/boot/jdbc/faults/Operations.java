@@ -263,14 +263,16 @@ final class Operations {
             clients.resume();
         }
         heal.run();
+        deployment.awaitAllStarted();
     }
 
     private void replaceOne() throws Exception {
         Host host = deployment.hosts.get(random.nextInt(Deployment.HOSTS));
+        // The block must end within Outcomes.WELL_BEFORE, however long the start takes.
+        long end = System.currentTimeMillis() + random.nextInt(35_000, 55_000);
         host.stop(anySignal());
         host.start(true);
-        deployment.awaitAllStarted();
-        Thread.sleep(random.nextInt(20_000, 35_000));
+        Thread.sleep(Math.max(0, end - System.currentTimeMillis()));
     }
 
     /** The orders that are still owed an effect. */
