@@ -254,6 +254,39 @@ class AlwaysLeasedTests {
         remindEachSecond(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void runThatIgnoresItsTimeoutIsRetriedElsewhere(boolean isJob) {
+        begin(1, true);
+        List<TestNode> runners = new ArrayList<>();
+        List<TestNode> whileItHung = new ArrayList<>();
+        JobOptions options = JobOptions.builder().timeout(Duration.ofSeconds(1)).build();
+        for (TestNode node : cluster.nodes()) {
+            Job work = occurrence -> {
+                runners.add(node);
+                if (runners.size() == 1) {
+                    cluster.advanceUntil(Thread::interrupted, PATIENCE);
+                    advance(90);
+                    whileItHung.addAll(runners);
+                }
+            };
+            if (isJob) {
+                node.p2p().schedules().schedule("report", Recurrence.every(Duration.ofSeconds(5)), options, work);
+            } else {
+                node.p2p().reminders().handle("reports", Duration.ofSeconds(1), work);
+            }
+        }
+        if (!isJob) {
+            acknowledge(cluster.nodes()
+                    .get(0)
+                    .p2p()
+                    .reminders()
+                    .schedule("reports", "first", Reminder.in(Duration.ofSeconds(5))));
+        }
+        advance(10);
+        assertThat(whileItHung).hasSizeGreaterThan(1);
+    }
+
     @Test
     void cancellationCrossesAProvenSplitBetweenGroups() {
         begin(1, true);

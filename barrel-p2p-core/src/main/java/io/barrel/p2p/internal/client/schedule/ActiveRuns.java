@@ -32,7 +32,7 @@ final class ActiveRuns {
      */
     record Key(String subject, String reminder) {}
 
-    private record Active(Occurrence occurrence, InterruptibleRun work) {}
+    private record Active(Occurrence occurrence, InterruptibleRun work, TaskLeases.RunLease lease) {}
 
     /** Carries the stack trace of a run's thread into the log. */
     private static final class RunStackTrace extends Exception {
@@ -88,7 +88,7 @@ final class ActiveRuns {
             finish.accept(result);
             return;
         }
-        Active run = new Active(occurrence, new InterruptibleRun());
+        Active run = new Active(occurrence, new InterruptibleRun(), lease);
         runs.put(of, run);
         Runnable task = () -> {
             RunResult result = !lease.isHeld().getAsBoolean()
@@ -149,7 +149,8 @@ final class ActiveRuns {
                                 run.occurrence(),
                                 intervention.ranMillis() / 1_000);
             case INTERRUPT -> run.work().interrupt(intervention.result());
-            case ABANDON ->
+            case ABANDON -> {
+                run.lease().onAbandoned().run();
                 overrun(of, run, log.atError())
                         .log(
                                 "{} {} counts as failed: {}. Other nodes may run it meanwhile. It keeps its thread, and"
@@ -157,6 +158,7 @@ final class ActiveRuns {
                                 logPrefix,
                                 run.occurrence(),
                                 intervention.result().error());
+            }
         }
     }
 

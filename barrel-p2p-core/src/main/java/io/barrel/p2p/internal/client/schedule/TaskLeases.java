@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,10 @@ final class TaskLeases {
      * What one run needs of its lease.
      *
      * @param gate runs the step that begins it, now or later
+     * @param onAbandoned called if it ignores its interrupt, and others are to go on without it
      */
-    record RunLease(Executor gate, BooleanSupplier isHeld, Runnable release) {
-        static final RunLease NONE = new RunLease(Runnable::run, () -> true, () -> {});
+    record RunLease(Executor gate, BooleanSupplier isHeld, Runnable release, Runnable onAbandoned) {
+        static final RunLease NONE = new RunLease(Runnable::run, () -> true, () -> {}, () -> {});
     }
 
     /** Creates it; {@code interrupt} interrupts the runs of a group. */
@@ -60,9 +62,18 @@ final class TaskLeases {
         TaskLease lease = groups.computeIfAbsent(group, TaskLease::new);
         lease.runs++;
         LeaseKeeper keeper = lease.keeper;
-        return keeper == null
-                ? new RunLease(Runnable::run, () -> false, lease::onRunEnded)
-                : new RunLease(keeper::afterStored, keeper::isHeld, lease::onRunEnded);
+        AtomicBoolean released = new AtomicBoolean();
+        Runnable release = () -> {
+            if (released.compareAndSet(false, true)) {
+                lease.onRunEnded();
+            }
+        };
+        // Only a job that asks for it stops in the whole cluster rather than overlap with a run that hangs.
+        return new RunLease(
+                keeper == null ? Runnable::run : keeper::afterStored,
+                () -> keeper != null && keeper.isHeld(),
+                release,
+                exclusive ? () -> {} : release);
     }
 
     /** The node stops: releases the leases without a run, and each of the others when its run has ended. */

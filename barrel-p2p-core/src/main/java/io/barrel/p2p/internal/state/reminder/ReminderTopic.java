@@ -53,8 +53,8 @@ public final class ReminderTopic {
     /** How long after it was cancelled. */
     static final long CANCELLED_MILLIS = 3_600_000;
 
-    /** How long a node that cannot read a recurrence leaves its topic to others. */
-    private static final long UNREADABLE_MILLIS = 600_000;
+    /** How long a node that cannot fire a reminder leaves its topic to others. */
+    private static final long RESIGN_MILLIS = 600_000;
 
     /** How many seats share the reminders. */
     static final int SEATS = 64;
@@ -257,7 +257,7 @@ public final class ReminderTopic {
         for (int seat = 0; seat < SEATS && first == null; seat++) {
             first = exclusiveHolder(group, seat);
         }
-        wantLease(ports.self().equals(first) || (!runs.isIdle() && group.isExclusive(ports.self())));
+        wantLease(ports.self().equals(first) || (taskRunner.runningCount() > 0 && group.isExclusive(ports.self())));
         for (int seat = 0; seat < SEATS; seat++) {
             boolean held = leased && exclusiveHolder(group, seat) != null;
             if (held != (heldSince[seat] != Long.MAX_VALUE)) {
@@ -328,13 +328,13 @@ public final class ReminderTopic {
         }
     }
 
-    /** This node cannot read a recurrence. It leaves all reminders to others for a while, if there are any. */
+    /** This node cannot read a recurrence, or hangs under the lease. It leaves all reminders to any others for a while. */
     private void resignSeats() {
         String group = NAMES.group(name);
         boolean others = claims.group(group).participants().stream()
                 .anyMatch(other -> other.eligible() && !other.node().equals(ports.self()));
         if (handled && others) {
-            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Resign(group, UNREADABLE_MILLIS)));
+            outputs.accept(new StateOutput.SubmitCommand(new ClaimCommand.Resign(group, RESIGN_MILLIS)));
         }
     }
 
@@ -430,6 +430,9 @@ public final class ReminderTopic {
             backlog.add(task.name);
         } else {
             taskRunner.runIfDue(task);
+            if (ports.alwaysLeased() && runs.isBlocked(task.name)) {
+                resignSeats();
+            }
         }
     }
 

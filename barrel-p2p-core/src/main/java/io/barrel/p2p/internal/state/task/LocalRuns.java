@@ -81,7 +81,7 @@ public final class LocalRuns {
     }
 
     /** Whether a job cannot begin until a run returns that ignores its interrupt. */
-    boolean isBlocked(String job) {
+    public boolean isBlocked(String job) {
         return state(job) == State.ABANDONED || threads.areAllAbandoned();
     }
 
