@@ -10,6 +10,7 @@ import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -101,6 +102,44 @@ class RunLimitTests {
 
             assertThat(nodes.runs).hasSize(4).allMatch(run -> run.occurrence.attempt() == 1);
             assertThat(nodes.runs.get(1).begun - nodes.runs.get(0).ended).isGreaterThanOrEqualTo(1_000);
+        }
+    }
+
+    @Test
+    void workLeavesANodeWhileAbandonedRunsHoldItsResource() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(2)) {
+            AtomicBoolean hangs = new AtomicBoolean(true);
+            nodes.at(0).jobs.limitRuns(new RunLimit(Set.of(), Set.of("hung", "topic"), 1));
+            nodes.at(0).reminders.handle("hung", Duration.ofSeconds(1), due -> nodes.blockWhile(hangs::get));
+            for (int node : List.of(0, 1)) {
+                nodes.at(node).reminders.handle("topic", nodes.recorded(node, due -> {}));
+            }
+            nodes.advance(20);
+            remind(nodes, "hung", 1);
+            nodes.advance(2);
+            remind(nodes, "topic", 20);
+            nodes.advance(90);
+            assertThat(nodes.runs).hasSize(20).allMatch(run -> run.node == 1);
+
+            hangs.set(false);
+            nodes.advance(90);
+            remind(nodes, "topic", 20);
+            nodes.advance(10);
+            assertThat(nodes.runs).hasSize(40).anyMatch(run -> run.node == 0);
+        }
+    }
+
+    @Test
+    void topicsTakeTurnsAtASingleSlot() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(1)) {
+            nodes.at(0).jobs.limitRuns(new RunLimit(Set.of(), Set.of("a", "b", "c"), 1));
+            for (String topic : List.of("a", "b", "c")) {
+                nodes.at(0).reminders.handle(topic, nodes.recorded(0, due -> nodes.work(Duration.ofSeconds(5))));
+                remind(nodes, topic, 10);
+            }
+
+            nodes.until(() -> nodes.runs.size() == 6);
+            assertThat(nodes.runs).extracting(run -> run.occurrence.topic()).contains("a", "b", "c");
         }
     }
 }

@@ -56,6 +56,7 @@ public final class ReminderScheduler {
     private final long startedWall;
     private long startedAt = -1;
     private long now;
+    private String lastServed = "";
 
     /** How many reminders are pending or have failed. */
     private int pending;
@@ -347,7 +348,7 @@ public final class ReminderScheduler {
         return CommandResult.DONE;
     }
 
-    /** Reviews the reminders that have changed or are due. Free threads go to the topics that have the fewest. */
+    /** Reviews the reminders that have changed or are due. Free threads go to the topics that have the fewest, in turn. */
     public void review() {
         for (Restored of : List.copyOf(restored)) {
             ScheduleEntryTable entries = topic(of.entry().topic()).entries();
@@ -360,11 +361,15 @@ public final class ReminderScheduler {
         for (ReminderTopic topic : topics.values()) {
             left -= topic.review(left);
         }
-        List<ReminderTopic> busy = new ArrayList<>(topics.values());
-        busy.sort(Comparator.comparingInt(topic -> topic.taskRunner().runningCount()));
-        for (ReminderTopic topic : busy) {
+        List<String> busy = new ArrayList<>(topics.keySet());
+        busy.sort(Comparator.comparingInt(
+                        (String name) -> topic(name).taskRunner().runningCount())
+                .thenComparing(name -> name.compareTo(lastServed) <= 0));
+        for (String name : busy) {
+            ReminderTopic topic = topic(name);
             Set<String> taken = topic.taskRunner().pollWaiting();
             if (!taken.isEmpty()) {
+                lastServed = name;
                 topic.resume(taken);
                 left -= topic.review(left);
             }

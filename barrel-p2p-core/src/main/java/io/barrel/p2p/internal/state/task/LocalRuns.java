@@ -58,14 +58,14 @@ public final class LocalRuns {
         return quotas.limit.topics().contains(topic);
     }
 
-    /** Whether this node has the resource that a job needs, if any. */
+    /** Whether this node has the resource that a job needs, if any, and abandoned runs do not hold all of it. */
     public boolean isFitFor(String job) {
-        return quotas.limit.max() > 0 || !isLimited(job);
+        return !quotas.limited.areAllAbandoned() || !isLimited(job);
     }
 
     /** The same for all reminders of the topic. */
     public boolean isFit() {
-        return quotas.limit.max() > 0 || !isTopicLimited();
+        return !quotas.limited.areAllAbandoned() || !isTopicLimited();
     }
 
     /** Whether a job can begin now: it is not running on this node, and there is a thread for it. */
@@ -130,10 +130,11 @@ public final class LocalRuns {
     }
 
     /** A run has become {@link State#ABANDONED}. Its thread stays taken until {@link #end}. */
-    void onAbandoned() {
+    void onAbandoned(String job) {
         runningCount--;
         abandoned++;
         threads.addAbandoned(1);
+        quotas.limited.addAbandoned(limited.contains(job) ? 1 : 0);
     }
 
     /** The thread of a run has returned. Does nothing if that run has finished. */
@@ -150,6 +151,7 @@ public final class LocalRuns {
         } else {
             abandoned--;
             threads.addAbandoned(-1);
+            quotas.limited.addAbandoned(limited.contains(job) ? -1 : 0);
         }
         run.finish(result);
         adjustThreads(job, -1);

@@ -182,7 +182,7 @@ public final class TaskRunner {
         }
         if (intervention != null) {
             if (intervention.kind() == WatchdogAction.Kind.ABANDON) {
-                runs.onAbandoned();
+                runs.onAbandoned(name);
             }
             intervene(name, intervention);
         }

@@ -68,7 +68,6 @@ final class ExactlyOnceJob implements Job {
                 requeueIfTransient(failure);
             } else if (!returned && entry != null && failure.getSuppressed().length == 0) {
                 // The rollback has succeeded, so the database is there.
-
                 admission.setWaiting(true);
                 withdraw(entry, failure);
             }
@@ -82,9 +81,9 @@ final class ExactlyOnceJob implements Job {
         AtomicReference<@Nullable RuntimeException> refused = new AtomicReference<>();
         session.enterApplication(() -> {
             if (hasSwitched.getAsBoolean()) {
-                RuntimeException e = new InvalidDataAccessApiUsageException(
-                        reportMisrouted("It has selected another in the routing DataSource, so its run fails.") + " "
-                                + RunRecords.TENANT_FIX);
+                RuntimeException e = new InvalidDataAccessApiUsageException(reportMisrouted(
+                                "It has selected another in the routing DataSource, so its run fails. If that is a read replica, set read-only=true on its pool.")
+                        + " " + RunRecords.TENANT_FIX);
                 refused.set(e);
                 throw e;
             }
@@ -110,11 +109,12 @@ final class ExactlyOnceJob implements Job {
         if (failure instanceof ConcurrencyFailureException || failure instanceof InterruptedException) {
             throw new RunNotStartedException(failure);
         }
-        if (failure instanceof SQLException
-                || failure instanceof DataAccessException
-                || failure instanceof CannotCreateTransactionException
-                || failure instanceof TransactionSystemException) {
-            admission.onFailure(failure);
+        if ((failure instanceof SQLException
+                        || failure instanceof DataAccessException
+                        || failure instanceof CannotCreateTransactionException
+                        || failure instanceof TransactionSystemException)
+                && admission.isOutage(failure)) {
+            admission.onFailure(transaction.definition().getName(), failure);
             throw new RunNotStartedException(failure);
         }
     }

@@ -295,7 +295,7 @@ class ExactlyOnceJobIT {
 
     private void assertTenantIsRefused(App app) throws Exception {
         assertThatThrownBy(() -> app.run(() -> withOther(() -> app.write("misrouted"))))
-                .hasMessageContaining("default tenant");
+                .hasMessageContainingAll("default tenant", "read-only=true");
         assertThat(app.records.misrouted()).hasSize(1);
         app.assertRetryHasTheOnlyEffect();
     }
@@ -334,5 +334,52 @@ class ExactlyOnceJobIT {
 
         assertThat(app.records.misrouted()).isEmpty();
         assertThat(app.records.newRouting().mayHaveTenants()).isFalse();
+    }
+
+    @Test
+    void replicaThatIsDownIsNoTenant() throws Exception {
+        App app = new App(routingTo(TestDatabase.H2.newDatabase(), TestDatabase.H2.newDatabase() + ";IFEXISTS=TRUE"));
+
+        app.run(() -> withOther(() -> app.jdbc.execute("select * from effect")));
+
+        assertThat(app.records.newRouting().mayHaveTenants()).isFalse();
+    }
+
+    @Test
+    void errorOfOneTransactionManagerFailsTheAttemptAndStopsNoOtherRun() {
+        App app = new App(pool(TestDatabase.H2.newDatabase()));
+        @SuppressWarnings("serial")
+        JdbcTransactionManager manager = new JdbcTransactionManager(app.records.dataSource()) {
+            @Override
+            protected void prepareTransactionalConnection(Connection connection, TransactionDefinition definition) {
+                throw new IllegalStateException("no tenant");
+            }
+        };
+        Job job = new ExactlyOnceJob(
+                due -> {},
+                app.records,
+                app.admission,
+                new RunTransaction(manager, TransactionDefinition.withDefaults()));
+
+        assertThatThrownBy(() -> job.run(DUE))
+                .isNotInstanceOf(RunNotStartedException.class)
+                .hasRootCauseMessage("no tenant");
+        assertThat(app.limits).doesNotContain(0);
+    }
+
+    @Test
+    void runsWaitForThePrivilegeToUpdate() throws Exception {
+        String url = TestDatabase.H2.newDatabase();
+        DriverManagerDataSource source = new DriverManagerDataSource(url);
+        App app = new App(source);
+        app.jdbc.execute("create user app password ''; grant select, insert, delete on p2p_run, effect to app");
+        source.setUrl(url.substring(0, url.indexOf(';')) + ";USER=app");
+
+        assertThatThrownBy(() -> app.run(() -> app.write("early"))).isInstanceOf(RunNotStartedException.class);
+        assertThat(app.admission.failure()).contains("update p2p_run");
+        new JdbcTemplate(pool(url)).execute("grant update on p2p_run to app");
+
+        await().atMost(PATIENCE).until(() -> app.admission.failure() == null);
+        app.assertRetryHasTheOnlyEffect();
     }
 }

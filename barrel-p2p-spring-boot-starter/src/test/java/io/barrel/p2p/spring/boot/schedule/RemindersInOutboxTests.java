@@ -505,6 +505,11 @@ class RemindersInOutboxTests {
 
         assertThat(output).containsOnlyOnce("is routed to another database");
         assertThat(outbox.misrouted()).contains("tenant");
+
+        // It was a move.
+        new Schema(new Database(routing, () -> "shop")).create("p2p_outbox");
+        assertThat(routed.read(null)).isEmpty();
+        assertThat(outbox.misrouted()).isNull();
     }
 
     @Test

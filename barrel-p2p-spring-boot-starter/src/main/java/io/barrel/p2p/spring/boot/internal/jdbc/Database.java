@@ -83,7 +83,7 @@ public final class Database {
 
     /** A statement or a message with the configured prefix in place of {@code p2p_}. */
     public String sql(String text) {
-        return text.replace("p2p_", tablePrefix);
+        return tablePrefix.equals("p2p_") ? text : text.replace("p2p_", tablePrefix);
     }
 
     /** The dialect. The first call needs a connection, and is made before the node starts. */

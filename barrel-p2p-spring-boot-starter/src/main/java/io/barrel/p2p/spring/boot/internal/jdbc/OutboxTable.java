@@ -46,9 +46,10 @@ public final class OutboxTable {
     private final JdbcTemplate transactional;
     private final SecureRandom random = new SecureRandom();
     private volatile @Nullable Location location;
+    private volatile @Nullable String foreignUrl;
 
     /** Where the table is read. Its name has the schema, so that a connection to a tenant's schema finds it too. */
-    private record Location(String url, String name) {}
+    private record Location(String url, String formerUrl, String name) {}
 
     /** A row. Its entry is not checked. */
     public record Row(String id, ReplicaEntry entry) {}
@@ -68,7 +69,21 @@ public final class OutboxTable {
     /** Whether the transaction of the calling thread is in the database from which rows are read. Needs no round trip. */
     public boolean isInTransactionDatabase() {
         Location known = location;
-        return known == null || known.url().equals(transactional.execute(Routing::url));
+        String url = transactional.execute(Routing::url);
+        if (known == null || Routing.isSameDatabase(known.url(), url)) {
+            return true;
+        }
+        foreignUrl = url;
+        return false;
+    }
+
+    /** Whether the last transaction that was in another database is explained by a move of the table from or to there. */
+    public boolean hasMoved() {
+        Location known = location;
+        String url = foreignUrl;
+        return known != null
+                && url != null
+                && (Routing.isSameDatabase(known.url(), url) || Routing.isSameDatabase(known.formerUrl(), url));
     }
 
     /** Runs a statement in the transaction of the calling thread, with a network timeout. */
@@ -183,7 +198,7 @@ public final class OutboxTable {
     private void locate(JdbcTemplate jdbc) {
         String url = jdbc.execute(Routing::url);
         Location known = location;
-        if (known == null || !known.url().equals(url)) {
+        if (known == null || !Routing.isSameDatabase(known.url(), url)) {
             String sql = switch (database.dialect()) {
                 case POSTGRESQL ->
                     "select format('%s.%I', relnamespace::regnamespace, relname) from pg_class where oid = ?::text::regclass";
@@ -193,6 +208,7 @@ public final class OutboxTable {
             String name = name();
             location = new Location(
                     url,
+                    known == null ? url : known.url(),
                     name.contains(".") ? name : Objects.requireNonNull(jdbc.queryForObject(sql, String.class, name)));
         }
     }

@@ -5,7 +5,10 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Collections;
 import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -26,9 +29,9 @@ public final class Routing {
 
     private static final Logger log = LoggerFactory.getLogger(RunRecords.LOGGER);
 
-    /** Parameters of a URL that do not choose the database. Others may, as with a socket factory. */
-    private static final Pattern SESSION_PARAMETER =
-            Pattern.compile("&(user|password|currentSchema|ApplicationName)=[^&]*");
+    /** Parameters of a URL, except those that may choose the database, as with a socket factory. */
+    private static final Pattern SESSION_PARAMETER = Pattern.compile(
+            "(?i)[?&](?![^&]*(instance|socket(?!timeout)|pipe=|host=|port=|dbname=|database=|endpoint))[^&]*");
 
     /** Classes whose {@code getConnection} routes by no rule of its own. */
     private static final Pattern KNOWN = Pattern.compile("(org\\.springframework|org\\.apache|com\\.zaxxer)\\..*");
@@ -36,7 +39,8 @@ public final class Routing {
     /** Any other class must be asked for a second connection, which is too slow for each statement. */
     private static final int SAMPLES = 100;
 
-    private static final Method TARGET = Objects.requireNonNull(
+    // Not static: a native image has the hint only if exactlyOnce is enabled.
+    private final Method targetGetter = Objects.requireNonNull(
             ReflectionUtils.findMethod(AbstractRoutingDataSource.class, "determineTargetDataSource"));
 
     private final DataSource dataSource;
@@ -44,6 +48,10 @@ public final class Routing {
     private final @Nullable AbstractRoutingDataSource router;
     private final String home;
     private final AtomicInteger samples;
+
+    /** The router's targets that are known to be no tenants. */
+    private final Set<DataSource> replicas =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** Needs a connection, and a thread without a tenant. */
     Routing(DataSource dataSource, Dialect dialect) {
@@ -56,7 +64,7 @@ public final class Routing {
         } catch (SQLException e) {
             throw new CannotGetJdbcConnectionException("exactlyOnce needs the database at the start", e);
         }
-        ReflectionUtils.makeAccessible(TARGET);
+        ReflectionUtils.makeAccessible(targetGetter);
     }
 
     private static @Nullable AbstractRoutingDataSource routerOf(DataSource dataSource) {
@@ -76,29 +84,37 @@ public final class Routing {
                 && (target == null || isKnown(target));
     }
 
-    /** Identifies the server and the database that a connection was opened for. Needs no round trip. */
+    /** Needs no round trip. */
     static String url(Connection connection) throws SQLException {
-        return SESSION_PARAMETER
-                .matcher(String.valueOf(connection.getMetaData().getURL()).replace('?', '&'))
-                .replaceAll("");
+        return String.valueOf(connection.getMetaData().getURL());
+    }
+
+    static boolean isSameDatabase(String url, String other) {
+        return url.equals(other) || database(url).equals(database(other));
+    }
+
+    private static String database(String url) {
+        return SESSION_PARAMETER.matcher(url).replaceAll("").replace('?', '&');
     }
 
     private static String location(Connection connection) throws SQLException {
-        return url(connection) + " " + connection.getCatalog() + " " + connection.getSchema();
+        return database(url(connection)) + " " + connection.getCatalog() + " " + connection.getSchema();
     }
 
     private DataSource target() {
         return router == null
                 ? dataSource
-                : (DataSource) Objects.requireNonNull(ReflectionUtils.invokeMethod(TARGET, router));
+                : (DataSource) Objects.requireNonNull(ReflectionUtils.invokeMethod(targetGetter, router));
     }
 
     /** Returns a test of whether the calling thread has since selected a tenant that its transaction is not on. */
     public BooleanSupplier watch(Connection transaction) {
         AtomicReference<DataSource> accepted = new AtomicReference<>(target());
+        AtomicReference<@Nullable DataSource> unreachable = new AtomicReference<>();
         return () -> {
             DataSource target = target();
-            if (target.equals(accepted.get()) && samples.get() <= 0) {
+            if (target.equals(unreachable.get())
+                    || (samples.get() <= 0 && (target.equals(accepted.get()) || replicas.contains(target)))) {
                 return false;
             }
             try {
@@ -107,8 +123,18 @@ public final class Routing {
                     samples.set(Integer.MAX_VALUE);
                     return true;
                 }
+                if (tenant == null && isKnown(target) && routerOf(target) == null) {
+                    replicas.add(target);
+                }
             } catch (SQLException e) {
-                throw new CannotGetJdbcConnectionException("Cannot tell which tenant the method has selected", e);
+                // The method has selected a tenant before.
+                if (samples.get() > SAMPLES) {
+                    throw new CannotGetJdbcConnectionException("Cannot tell which tenant the method has selected", e);
+                }
+                log.atWarn()
+                        .setCause(e)
+                        .log("An exactlyOnce run stays on the default database: the selected one is unreachable");
+                unreachable.set(target);
             }
             samples.updateAndGet(left -> Math.max(0, left - 1));
             accepted.set(target);
@@ -125,16 +151,25 @@ public final class Routing {
         try {
             DataSource forReads = target();
             for (DataSource target : router.getResolvedDataSources().values()) {
-                if (!target.equals(forReads) && tenantOf(target) != null) {
+                if (!target.equals(forReads) && isTenant(target)) {
                     return true;
                 }
             }
             return router.getResolvedDataSources().isEmpty();
-        } catch (SQLException | RuntimeException e) {
-            log.atDebug().setCause(e).log("A target of the DataSource cannot be examined");
+        } catch (RuntimeException e) {
+            log.atDebug().setCause(e).log("The DataSource has no target for reads");
             return true;
         } finally {
             TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
+        }
+    }
+
+    private boolean isTenant(DataSource target) {
+        try {
+            return tenantOf(target) != null;
+        } catch (SQLException e) {
+            log.atInfo().log("An unreachable target of the DataSource is taken for a read replica: {}", e.toString());
+            return false;
         }
     }
 
@@ -142,7 +177,7 @@ public final class Routing {
     private @Nullable String tenantOf(DataSource source) throws SQLException {
         String readOnly = switch (dialect) {
             case POSTGRESQL -> "select current_setting('transaction_read_only') = 'on'";
-            case MYSQL -> "select @@read_only or @@innodb_read_only";
+            case MYSQL -> "select concat(@@read_only) not in ('0', 'OFF') or @@innodb_read_only";
             case H2 -> "select readonly()";
         };
         try (Connection connection = source.getConnection();

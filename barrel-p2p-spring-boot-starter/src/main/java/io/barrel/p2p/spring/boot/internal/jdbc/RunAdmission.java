@@ -112,13 +112,24 @@ public final class RunAdmission implements AutoCloseable {
         waiting.forEach(Thread::interrupt);
     }
 
+    /** Whether a wait may mend a failure. One that is not the driver's, or is one of syntax or access, must fail the probe too. */
+    public boolean isOutage(Throwable thrown) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException e
+                    && !String.valueOf(e.getSQLState()).startsWith("42")) {
+                return true;
+            }
+        }
+        return !canWrite();
+    }
+
     /** A run got no connection, or could not write its record. */
-    public synchronized void onFailure(Throwable cause) {
+    public synchronized void onFailure(@Nullable String method, Throwable cause) {
         if (failure == null && !closed) {
             Throwable root = NestedExceptionUtils.getMostSpecificCause(cause);
             failure = "This node leaves methods with exactlyOnce to other nodes until it can write to the database: "
                     + (root instanceof InterruptedException ? "the pool gave no connection in time" : root);
-            log.atWarn().log("{}", failure);
+            log.atWarn().setCause(cause).log("{} could not start. {}", method, failure);
             publish();
             probeLater();
         }
@@ -132,16 +143,24 @@ public final class RunAdmission implements AutoCloseable {
     }
 
     private void probe() {
-        try {
-            records.probe();
+        if (canWrite()) {
             synchronized (this) {
                 failure = null;
                 publish();
             }
             log.atInfo().log("This node runs methods with exactlyOnce again");
-        } catch (RuntimeException e) {
-            log.atDebug().setCause(e).log("The database still takes no write");
+        } else {
             probeLater();
+        }
+    }
+
+    private boolean canWrite() {
+        try {
+            records.probe();
+            return true;
+        } catch (RuntimeException e) {
+            log.atDebug().setCause(e).log("The database takes no write");
+            return false;
         }
     }
 

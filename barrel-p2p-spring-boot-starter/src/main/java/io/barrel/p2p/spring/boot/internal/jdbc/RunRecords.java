@@ -40,6 +40,7 @@ public final class RunRecords implements MeterBinder {
     private final Scope scope;
     private final LongAdder duplicates = new LongAdder();
     private final Map<String, String> misrouted = new ConcurrentHashMap<>();
+    private volatile boolean mayUpdate;
 
     /**
      * What this node has done since the application started.
@@ -97,12 +98,18 @@ public final class RunRecords implements MeterBinder {
     /** Throws unless the table can be written. */
     void probe() {
         RunKey key = RunKey.ofProbe();
+        table.confirm(key);
         table.insertOrGetScope(key);
         table.delete(key, 0);
     }
 
-    /** Prepares the record of an attempt. Called before its transaction begins: for a job, it uses a connection. */
+    /** Prepares the record of an attempt. Called before its transaction begins: it may use a connection. */
     public Entry prepare(Occurrence occurrence) {
+        if (!mayUpdate) {
+            // A missing privilege would otherwise show after the method, and use up its attempts.
+            table.confirm(RunKey.ofProbe());
+            mayUpdate = true;
+        }
         String topic = occurrence.topic();
         return new Entry(
                 topic == null ? RunKey.ofJob(scopeOf(occurrence), occurrence) : RunKey.ofReminder(topic, occurrence));

@@ -52,12 +52,13 @@ final class RunTable {
         if (database.dialect() == Dialect.POSTGRESQL) {
             return insert(jdbc, key, key.text(), writer);
         }
+        if (insert(jdbc, key, UNFINISHED, writer)) {
+            return true;
+        }
         String takeOver = database.sql(
                 "update p2p_run set writer = ?, expires_at = %s + ? where cluster_name = ? and run_key = ? and occurrence = ?"
                         .formatted(database.dialect().now()));
-        return insert(jdbc, key, UNFINISHED, writer)
-                || jdbc.update(takeOver, writer, retention.toMillis(), database.cluster(), key.digest(), UNFINISHED)
-                        > 0;
+        return jdbc.update(takeOver, writer, retention.toMillis(), database.cluster(), key.digest(), UNFINISHED) > 0;
     }
 
     private boolean insert(JdbcTemplate jdbc, RunKey key, String text, long writer) {

@@ -126,7 +126,7 @@ final class SessionTemplate extends JdbcTemplate {
 
     private <T extends @Nullable Object> T send(
             String sql, @Nullable PreparedStatementSetter arguments, PreparedStatementCallback<T> result) {
-        return execute(String.join("", preamble) + sql, (PreparedStatement statement) -> {
+        return execute(preamble.isEmpty() ? sql : String.join("", preamble) + sql, (PreparedStatement statement) -> {
             if (arguments != null) {
                 arguments.setValues(statement);
             }

@@ -45,7 +45,7 @@ public final class ReminderOutbox {
 
     /** Why calls of tenants have bypassed the outbox; null if none has. */
     public @Nullable String misrouted() {
-        return warned.contains(ROUTED)
+        return warned.contains(ROUTED) && !relay.table().hasMoved()
                 ? "A reminder is lost if the process dies right after its commit, because the transaction " + ROUTED
                         + "."
                 : null;

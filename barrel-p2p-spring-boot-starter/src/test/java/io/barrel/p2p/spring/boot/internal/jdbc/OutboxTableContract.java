@@ -1,6 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -220,5 +221,18 @@ abstract class OutboxTableContract {
                 open.setRollbackOnly();
             });
         }
+    }
+
+    @Test
+    void onlyParametersThatChooseAServerMakeAnotherDatabase() {
+        assumeTrue(database.dialect() != Dialect.H2);
+        DriverManagerDataSource source = new DriverManagerDataSource(pool.getJdbcUrl());
+        OutboxTable routed = new OutboxTable(new Database(source, () -> "shop"), false);
+        assertThat(routed.read(null)).isEmpty();
+
+        source.setUrl(pool.getJdbcUrl() + "&socketTimeout=60000&tcpKeepAlive=false");
+        assertThat(routed.isInTransactionDatabase()).isTrue();
+        source.setUrl(pool.getJdbcUrl() + "&cloudSqlInstance=other");
+        assertThat(routed.isInTransactionDatabase()).isFalse();
     }
 }
