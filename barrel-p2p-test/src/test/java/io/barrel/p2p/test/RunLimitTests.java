@@ -142,4 +142,26 @@ class RunLimitTests {
             assertThat(nodes.runs).extracting(run -> run.occurrence.topic()).contains("a", "b", "c");
         }
     }
+
+    @Test
+    void jobLeavesWithTheResourceAndReturnsWithIt() {
+        try (BlockingJobNodes nodes = new BlockingJobNodes(2)) {
+            AtomicBoolean hangs = new AtomicBoolean(true);
+            nodes.at(0).jobs.limitRuns(atMost(1));
+            nodes.at(0).jobs.schedule("job", OFTEN, nodes.recorded(0, due -> {}));
+            nodes.at(0).reminders.handle("topic", Duration.ofSeconds(1), due -> nodes.blockWhile(hangs::get));
+            nodes.advance(20);
+            remind(nodes, "topic", 1);
+            nodes.at(1).jobs.schedule("job", OFTEN, nodes.recorded(1, due -> {}));
+            nodes.advance(40);
+            assertThat(nodes.runs).anyMatch(run -> run.node == 1);
+
+            nodes.at(1).jobs.limitRuns(atMost(0));
+            nodes.advance(20);
+            nodes.runs.clear();
+            hangs.set(false);
+            nodes.advance(10);
+            assertThat(nodes.runs).anyMatch(run -> run.node == 0);
+        }
+    }
 }

@@ -335,6 +335,10 @@ public final class ScheduleReplica implements DurableState {
                 .check(jobs.all().keySet(), scheduler::isStopped, now)
                 .forEach(job -> emit(new JobUnattended(job)));
         reminders.review();
+        if (quotas.pollFitnessChange(changed::add)) {
+            review();
+            return;
+        }
         List<TaskRunner> all = new ArrayList<>(reminders.taskRunners());
         all.add(scheduler.taskRunner());
         if (drainer.check(all, now)) {
