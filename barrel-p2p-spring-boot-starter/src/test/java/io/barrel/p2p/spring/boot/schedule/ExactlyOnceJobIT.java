@@ -337,12 +337,14 @@ class ExactlyOnceJobIT {
     }
 
     @Test
-    void replicaThatIsDownIsNoTenant() throws Exception {
+    void targetThatCannotBeExaminedMayBeATenant() throws Exception {
         App app = new App(routingTo(TestDatabase.H2.newDatabase(), TestDatabase.H2.newDatabase() + ";IFEXISTS=TRUE"));
 
-        app.run(() -> withOther(() -> app.jdbc.execute("select * from effect")));
+        assertThatThrownBy(() -> app.run(() -> withOther(() -> app.write("of the tenant"))))
+                .hasMessageContaining("Cannot tell");
 
-        assertThat(app.records.newRouting().mayHaveTenants()).isFalse();
+        assertThat(app.records.newRouting().mayHaveTenants()).isTrue();
+        app.assertRetryHasTheOnlyEffect();
     }
 
     @Test

@@ -110,11 +110,9 @@ public final class Routing {
     /** Returns a test of whether the calling thread has since selected a tenant that its transaction is not on. */
     public BooleanSupplier watch(Connection transaction) {
         AtomicReference<DataSource> accepted = new AtomicReference<>(target());
-        AtomicReference<@Nullable DataSource> unreachable = new AtomicReference<>();
         return () -> {
             DataSource target = target();
-            if (target.equals(unreachable.get())
-                    || (samples.get() <= 0 && (target.equals(accepted.get()) || replicas.contains(target)))) {
+            if (samples.get() <= 0 && (target.equals(accepted.get()) || replicas.contains(target))) {
                 return false;
             }
             try {
@@ -127,14 +125,8 @@ public final class Routing {
                     replicas.add(target);
                 }
             } catch (SQLException e) {
-                // The method has selected a tenant before.
-                if (samples.get() > SAMPLES) {
-                    throw new CannotGetJdbcConnectionException("Cannot tell which tenant the method has selected", e);
-                }
-                log.atWarn()
-                        .setCause(e)
-                        .log("An exactlyOnce run stays on the default database: the selected one is unreachable");
-                unreachable.set(target);
+                throw new CannotGetJdbcConnectionException(
+                        "Cannot tell whether the method has selected a tenant or a read replica", e);
             }
             samples.updateAndGet(left -> Math.max(0, left - 1));
             accepted.set(target);
@@ -151,25 +143,16 @@ public final class Routing {
         try {
             DataSource forReads = target();
             for (DataSource target : router.getResolvedDataSources().values()) {
-                if (!target.equals(forReads) && isTenant(target)) {
+                if (!target.equals(forReads) && tenantOf(target) != null) {
                     return true;
                 }
             }
             return router.getResolvedDataSources().isEmpty();
-        } catch (RuntimeException e) {
-            log.atDebug().setCause(e).log("The DataSource has no target for reads");
+        } catch (SQLException | RuntimeException e) {
+            log.atDebug().setCause(e).log("A target of the DataSource cannot be examined");
             return true;
         } finally {
             TransactionSynchronizationManager.setCurrentTransactionReadOnly(false);
-        }
-    }
-
-    private boolean isTenant(DataSource target) {
-        try {
-            return tenantOf(target) != null;
-        } catch (SQLException e) {
-            log.atInfo().log("An unreachable target of the DataSource is taken for a read replica: {}", e.toString());
-            return false;
         }
     }
 
