@@ -13,13 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
  * An application with a job and an election called "cleanup", on today's core or in a {@link ReleasedCore}. So it has only
- * interfaces of the JDK: they report whether it leads, give its address, and stop it.
+ * interfaces of the JDK: they report whether it leads, count its neighbours, give its address, and stop it.
  */
-final class CleanupProgram implements BooleanSupplier, Supplier<String>, Runnable {
+final class CleanupProgram implements BooleanSupplier, IntSupplier, Supplier<String>, Runnable {
 
     private final BarrelP2p node;
     private final Candidacy candidacy;
@@ -64,6 +65,11 @@ final class CleanupProgram implements BooleanSupplier, Supplier<String>, Runnabl
     @Override
     public boolean getAsBoolean() {
         return candidacy.leadership().filter(Leadership::isHeld).isPresent();
+    }
+
+    @Override
+    public int getAsInt() {
+        return node.membership().views().active().size();
     }
 
     @Override

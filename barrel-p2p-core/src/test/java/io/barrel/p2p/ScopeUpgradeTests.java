@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -99,6 +100,7 @@ class ScopeUpgradeTests {
 
     private Object add(Object instance) {
         running.add(instance);
+        await().atMost(AWAIT_TIMEOUT).until(() -> ((IntSupplier) instance).getAsInt() == running.size() - 1);
         return instance;
     }
 
