@@ -133,6 +133,8 @@ class MixedClusterTests {
 
         awaitAcknowledged();
         assertNoWarnings();
+        // A node of e3651f1 gives its disk only half a second when it stops.
+        await().atMost(AWAIT_TIMEOUT).until(() -> old.entriesOnDisk() >= 13_000);
         stop(old);
         startOld(release, "old");
         awaitAcknowledged();
