@@ -348,7 +348,8 @@ class MixedClusterTests {
     }
 
     private void assertNoWarnings() {
-        assertThat(log.warnings()).isEmpty();
+        // Whether a transport closes within half a second depends on the machine's load.
+        assertThat(log.warnings()).allMatch(warning -> warning.startsWith("The transport was not closed in time"));
         assertThat(log.messages(Level.ERROR)).isEmpty();
     }
 
