@@ -53,7 +53,9 @@ class SharedStoreScenarioTests {
     }
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("database.seeds", 6));
+        // In 86, a write follows a failed one on another node at once.
+        return IntStream.concat(IntStream.range(0, Integer.getInteger("database.seeds", 6)), IntStream.of(86))
+                .distinct();
     }
 
     @Test
@@ -148,6 +150,10 @@ class SharedStoreScenarioTests {
 
     private void record(CompletionStage<Void> write, Set<String> keys, String value) {
         boolean acknowledged = cluster.failure(write) == null;
+        if (!acknowledged) {
+            // Only an acknowledgement waits for the next timestamp, and so orders writes on two nodes.
+            cluster.nodes.advance(Duration.ofMillis(1));
+        }
         steps.add(keys + "=" + value + (acknowledged ? "" : " failed"));
         for (String key : keys) {
             Set<String> values = Objects.requireNonNull(possible.get(key));
