@@ -56,6 +56,10 @@ final class ReplicaHistory {
         return horizon;
     }
 
+    boolean isStarted() {
+        return started;
+    }
+
     boolean isOnDisk() {
         return onDisk;
     }

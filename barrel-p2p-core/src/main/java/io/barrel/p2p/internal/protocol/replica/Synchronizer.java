@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.CopyStatus.Event;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -10,9 +11,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether this node's copy of a durable replica can be relied on (docs/protocol.md, Synchronization). A copy is
- * <em>complete</em> from its first synchronization on, and reports that to its peers. A complete copy is
- * <em>behind</em> after a pause or a time without neighbours, until it has synced again. On the loop.
+ * Decides whether this node's copy of a durable replica can be relied on (docs/protocol.md, Synchronization). It turns
+ * inputs into the events of {@link CopyStatus}. On the loop.
  */
 final class Synchronizer implements SyncListener, Reconciler.Owner {
 
@@ -37,6 +37,27 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
      */
     private static final long INITIAL_TIMEOUT_MILLIS = 1_000;
 
+    /** What has come of trying the contacts. While they refuse this node, no timeout applies. */
+    private enum Search {
+        PENDING,
+        TRIED,
+        REFUSED,
+        /** Refused although it has neighbours, and to be tried again. */
+        OUTNUMBERED;
+
+        boolean isOver() {
+            return this == TRIED || this == REFUSED;
+        }
+
+        boolean isRefused() {
+            return this == REFUSED || this == OUTNUMBERED;
+        }
+
+        Search withoutRefusal() {
+            return isOver() ? TRIED : PENDING;
+        }
+    }
+
     private final DurableEntryTable table;
     private final ReplicaHistory history;
     private final LineageTracker lineages;
@@ -50,29 +71,15 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     /** Null if the node has no shared store. */
     private final @Nullable Reconciler reconciler;
 
-    private boolean started;
+    private CopyStatus state = CopyStatus.COPYING;
+    private Search search = Search.PENDING;
+
+    /** Whether the node has left the overlay, and has had no new neighbour since. */
     private boolean left;
-    private boolean complete;
-    private boolean behind;
 
-    /** Whether it is behind because of a pause: then it proves nothing that it finds its peers dead. */
-    private boolean paused;
-
-    /** Whether the monotonic clock has shown that pause: then peers must not synchronize from this copy. */
-    private boolean stalled;
-
-    /** Whether it has refused entries for lack of capacity, and has had none since. */
-    private boolean full;
-
-    /** Whether its contacts refuse this node before its first synchronization: then no timeout applies. */
-    private boolean refused;
-
-    /** Whether only the rows of the shared store are missing for it to be complete, and in which epoch that was last so. */
-    private boolean loading;
-
+    /** The last epoch in which only the rows of the shared store were missing. */
     private long loadingEpoch;
 
-    private boolean contactsTried;
     private long overflows;
 
     /** The largest entry count that a synchronized peer has reported since this copy was last complete. */
@@ -118,7 +125,15 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     boolean isSynchronized() {
-        return complete && !behind && !lineages.isStale();
+        return state == CopyStatus.SYNCHRONIZED && !lineages.isStale();
+    }
+
+    private void transition(Event event) {
+        state = state.after(event);
+    }
+
+    private boolean isFull() {
+        return state == CopyStatus.FULL;
     }
 
     /** Advances the time before an input is handled, and detects pauses. */
@@ -130,8 +145,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         now = when;
         wall = wallNow;
         if (heartbeatActive && missed) {
-            paused = complete;
-            stalled |= monotonicPause;
+            transition(monotonicPause ? Event.RESUMED : Event.CLOCK_STEPPED);
             resumedAt = now;
             fallBehind();
         }
@@ -139,9 +153,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     /** This copy may lack what others have, if there are any. */
     void fallBehind() {
-        behind = complete && !left && (!neighbours.isEmpty() || ports.hasPeers().getAsBoolean());
-        paused &= behind;
-        stalled &= paused;
+        boolean hasPeers = !left && (!neighbours.isEmpty() || ports.hasPeers().getAsBoolean());
+        transition(hasPeers ? Event.FELL_BEHIND : Event.NOBODY_AHEAD);
         restart();
     }
 
@@ -156,11 +169,10 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         boolean first = neighbours.isEmpty();
         neighbours.add(peer);
         left = false;
-        refused = false;
+        search = first ? Search.PENDING : search.withoutRefusal();
         neighbourAt = now;
         tryContactsAt = now;
         if (first) {
-            contactsTried = false;
             fallBehind();
         }
     }
@@ -174,8 +186,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     void handle(SyncInput input) {
         if (input instanceof SyncInput.Started) {
-            if (!started) {
-                started = true;
+            if (!history.isStarted()) {
                 progressAt = now;
                 history.onStarted();
             }
@@ -189,7 +200,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         } else if (input instanceof SyncInput.HandOver handOver) {
             antiEntropy.handOver(handOver.peer(), now);
         } else if (input instanceof SyncInput.DiskFlushed disk) {
-            Receipt receipt = left ? Receipt.LEAVING : disk.stored() && !full ? Receipt.STORED : Receipt.REFUSED;
+            Receipt receipt = left ? Receipt.LEAVING : disk.stored() && !isFull() ? Receipt.STORED : Receipt.REFUSED;
             effects.send(
                     disk.request().peer(),
                     new ReplicaEnvelope(
@@ -200,15 +211,13 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     private void onContactsTried(ContactSearchResult result) {
-        if (result == ContactSearchResult.OUTNUMBERED && !complete && !full && !left) {
-            refused = true;
-            contactsTried = false;
+        if (result == ContactSearchResult.OUTNUMBERED && state.isFilling() && !left) {
+            search = Search.OUTNUMBERED;
             return;
         }
-        contactsTriedAt = contactsTried ? contactsTriedAt : now;
-        contactsTried = true;
-        boolean waitsAlone = !complete && !full && !left && !hasNeighbours();
-        refused = waitsAlone && result == ContactSearchResult.REFUSED;
+        contactsTriedAt = search.isOver() ? contactsTriedAt : now;
+        boolean waitsAlone = state.isFilling() && !left && !hasNeighbours();
+        search = waitsAlone && result == ContactSearchResult.REFUSED ? Search.REFUSED : Search.TRIED;
         if (waitsAlone && (result == ContactSearchResult.ALONE || result == ContactSearchResult.NO_CONTACT)) {
             becomeSynchronized();
         }
@@ -222,19 +231,24 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void tick() {
         period = 0;
         history.checkpoint();
-        if (full && table.isWithinLimit()) {
-            full = false;
+        if (isFull() && table.isWithinLimit()) {
+            transition(Event.CAPACITY_FREED);
             restart();
         }
-        if (isSynchronized() || full || left || (loading && !lineages.isStale())) {
+        if (isSynchronized() || isFull() || left || (state == CopyStatus.LOADING && !lineages.isStale())) {
             return;
         }
-        if (refused) {
+        if (search.isRefused()) {
             progressAt = now;
         }
-        if (complete && neighbours.isEmpty() && !paused && !ports.hasPeers().getAsBoolean()) {
+        if (state.isComplete()
+                && neighbours.isEmpty()
+                && !state.isAfterPause()
+                && !ports.hasPeers().getAsBoolean()) {
             becomeSynchronized();
-        } else if (!refused && !neighbours.isAnySynchronized() && now - progressAt >= ports.arrivalTimeoutMillis()) {
+        } else if (!search.isRefused()
+                && !neighbours.isAnySynchronized()
+                && now - progressAt >= ports.arrivalTimeoutMillis()) {
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, table.countedEntries(), offered);
             becomeSynchronized();
             effects.emit(new SyncOutput.Report(timedOut));
@@ -243,7 +257,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 responseTimeout *= 2;
             }
             neighbours.names().forEach(neighbour -> antiEntropy.startOrEnqueue(neighbour, now));
-            if (!complete && !contactsTried && areNeighboursExhausted() && now >= tryContactsAt) {
+            if (!state.isComplete() && !search.isOver() && areNeighboursExhausted() && now >= tryContactsAt) {
                 tryContactsAt = now + CONTACT_RETRY_MILLIS;
                 effects.emit(new SyncOutput.TryContacts());
             }
@@ -257,23 +271,20 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     /** No peer has more for this copy. Before the first time, the shared store may. */
     private void becomeSynchronized() {
-        if (complete || reconciler == null) {
+        if (state.isComplete() || reconciler == null) {
             markSynchronized();
             return;
         }
         loadingEpoch = epoch;
-        if (!loading) {
-            loading = true;
+        if (state != CopyStatus.LOADING) {
+            transition(Event.NEEDS_STORE);
             reconciler.require(now);
         }
     }
 
     private void markSynchronized() {
-        complete = true;
-        refused = false;
-        behind = false;
-        paused = false;
-        stalled = false;
+        transition(Event.CAUGHT_UP);
+        search = search.withoutRefusal();
         offered = 0;
         history.startLineage(random);
     }
@@ -282,12 +293,14 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void afterInput() {
         checkOverflow();
         // A contact that is known as a member is not dialled, and may just have joined a neighbour.
-        boolean searched = contactsTried && neighbours.areSyncedSince(contactsTriedAt);
-        if ((stalled || (!complete && started && !full && searched)) && !left && areNeighboursExhausted()) {
+        boolean searched = search.isOver() && neighbours.areSyncedSince(contactsTriedAt);
+        if ((state == CopyStatus.STALLED || (state.isFilling() && history.isStarted() && searched))
+                && !left
+                && areNeighboursExhausted()) {
             becomeSynchronized();
-        } else if (behind && !paused && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
+        } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
             // They have just started, and copy from this node.
-            behind = false;
+            transition(Event.NOBODY_AHEAD);
         }
         arm();
         publish();
@@ -296,22 +309,17 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private void checkOverflow() {
         if (table.overflows() != overflows) {
             overflows = table.overflows();
-            full = true;
-            loading = false;
-            complete = false;
-            behind = false;
-            paused = false;
-            stalled = false;
+            transition(Event.OVERFLOWED);
             epoch++;
         }
     }
 
     private void arm() {
         long next;
-        if (!started) {
+        if (!history.isStarted()) {
             next = 0;
         } else if (!isSynchronized() && !left) {
-            next = full ? HEARTBEAT_MILLIS : POLL_MILLIS;
+            next = isFull() ? HEARTBEAT_MILLIS : POLL_MILLIS;
         } else if (!neighbours.isEmpty() && table.countedEntries() > 0) {
             next = HEARTBEAT_MILLIS;
         } else {
@@ -330,9 +338,10 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         view.tombstones = table.tombstones();
         view.horizon = history.horizon();
         view.setAside = lineages.setAside();
-        SyncView.Phase waiting =
-                neighbours.isEmpty() && !loading ? SyncView.Phase.WAITING : SyncView.Phase.SYNCHRONIZING;
-        SyncView.Phase phase = isSynchronized ? SyncView.Phase.SYNCHRONIZED : full ? SyncView.Phase.FULL : waiting;
+        SyncView.Phase waiting = neighbours.isEmpty() && state != CopyStatus.LOADING
+                ? SyncView.Phase.WAITING
+                : SyncView.Phase.SYNCHRONIZING;
+        SyncView.Phase phase = isSynchronized ? SyncView.Phase.SYNCHRONIZED : isFull() ? SyncView.Phase.FULL : waiting;
         if (phase != view.phase) {
             if (isSynchronized) {
                 view.hasBeenSynchronized = true;
@@ -349,7 +358,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     @Override
     public boolean mayReconcile() {
-        return (complete || loading) && !lineages.isStale();
+        return (state.isComplete() || state == CopyStatus.LOADING) && !lineages.isStale();
     }
 
     @Override
@@ -359,8 +368,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     @Override
     public void onReconciled() {
-        if (loading) {
-            loading = false;
+        if (state == CopyStatus.LOADING) {
             markSynchronized();
             if (epoch != loadingEpoch) {
                 fallBehind();
@@ -371,9 +379,10 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     @Override
     public ReplicaSummary localSummary(boolean withArchive) {
         checkOverflow();
-        int distance =
-                complete && !stalled && !lineages.isStale() ? 0 : full ? ReplicaSummary.FAR : neighbours.distance();
-        if (stalled && now - resumedAt < PAUSE_MILLIS) {
+        int distance = state.isComplete() && state != CopyStatus.STALLED && !lineages.isStale()
+                ? 0
+                : isFull() ? ReplicaSummary.FAR : neighbours.distance();
+        if (state == CopyStatus.STALLED && now - resumedAt < PAUSE_MILLIS) {
             // Its former neighbours may be about to link again.
             distance = 1;
         }
@@ -382,18 +391,18 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 history.lineageSince(),
                 history.horizon(),
                 distance,
-                full,
+                isFull(),
                 table.tree.size(),
                 withArchive);
     }
 
     @Override
-    public void onMessage(NodeId peer, @Nullable ReplicaSummary state) {
-        neighbours.onSummary(peer, state);
-        if (state != null && neighbours.stateOf(peer) != null) {
-            lineages.onSummary(peer, state);
-            if (!complete && state.isSynchronized()) {
-                offered = Math.max(offered, state.entries());
+    public void onMessage(NodeId peer, @Nullable ReplicaSummary summary) {
+        neighbours.onSummary(peer, summary);
+        if (summary != null && neighbours.stateOf(peer) != null) {
+            lineages.onSummary(peer, summary);
+            if (!state.isComplete() && summary.isSynchronized()) {
+                offered = Math.max(offered, summary.entries());
             }
         }
     }
@@ -411,7 +420,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     /** Copies with different horizons have different archives, which routine syncs would find again and again. */
     @Override
     public boolean needsArchive(ReplicaSummary peer) {
-        return !full && !peer.full() && (!isSynchronized() || peer.horizon() == history.horizon());
+        return !isFull() && !peer.full() && (!isSynchronized() || peer.horizon() == history.horizon());
     }
 
     /** An unsynchronized copy polls its neighbours. This one must need no completed session itself. */
@@ -443,7 +452,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     public void onSyncCompleted(SyncRound session) {
         checkOverflow();
         ReplicaSummary peer = session.peerSummary;
-        if (session.epoch == epoch && !full && lineages.onSyncCompleted(session)) {
+        if (session.epoch == epoch && !isFull() && lineages.onSyncCompleted(session)) {
             if (peer == null || session.withArchive || peer.full()) {
                 neighbours.onSyncCompleted(session.peer(), peer == null ? 0 : peer.distance(), session.startedAt);
             }
@@ -461,17 +470,16 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     @Override
-    public void onFlushRequested(NodeId peer, long session, ReplicaSummary state) {
+    public void onFlushRequested(NodeId peer, long session, ReplicaSummary summary) {
         checkOverflow();
-        if (!complete
-                && !full
+        if (state.isFilling()
                 && !lineages.isStale()
-                && state.isSynchronized()
-                && !history.isStaleRelativeTo(state)
+                && summary.isSynchronized()
+                && !history.isStaleRelativeTo(summary)
                 && !neighbours.isAnySynchronized()) {
             // The sync session that the peer initiated is as good as one of this node.
             history.onSyncCompleted();
-            history.inherit(state);
+            history.inherit(summary);
             becomeSynchronized();
         }
         effects.emit(new SyncOutput.AwaitDisk(peer, session));
