@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.io.disk.IncidentFile;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreView;
+import io.barrel.p2p.internal.runtime.engine.HeapSize;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.replica.ReplicaConfig;
@@ -34,6 +35,7 @@ final class DatabaseCluster implements AutoCloseable {
     private final Map<TestNode, Integer> indexes = new HashMap<>();
     private List<String> contacts = List.of();
     MemoryConfig memory = MemoryConfig.DEFAULT;
+    long heap = Runtime.getRuntime().maxMemory();
 
     SharedStoreConfig.Policy policy = new SharedStoreConfig.Policy(null, true);
     private boolean withDatabase;
@@ -46,7 +48,7 @@ final class DatabaseCluster implements AutoCloseable {
                 .seed(seed)
                 .configure((node, index) -> {
                     lastIndex = index;
-                    node.replica(replica).contactNodes(contacts).with(memory);
+                    node.replica(replica).contactNodes(contacts).with(memory).with(new HeapSize(heap));
                     if (withDatabase) {
                         SharedStoreConfig config = new SharedStoreConfig(
                                 () -> database.of(index), RECONCILE_PERIOD, () -> policy, new SharedStoreView());

@@ -36,6 +36,7 @@ final class MemoryDatabase {
     IntPredicate losesResponses = node -> false;
 
     int statements;
+    int pagesRead;
 
     /** Returns what restores the present rows. */
     Runnable backup() {
@@ -107,6 +108,7 @@ final class MemoryDatabase {
 
             @Override
             public List<SharedRow> read(String stateName, List<Integer> buckets) {
+                pagesRead += stateName.equals(StoreIdentity.STATE) ? 0 : 1;
                 Set<Integer> wanted = Set.copyOf(buckets);
                 return rowsOf(stateName)
                         .filter(row -> wanted.contains(row.bucket()))

@@ -55,9 +55,9 @@ public final class NodeMemory {
         this.gossipCacheBytes = sixteenth;
     }
 
-    /** Takes shares of the largest heap that this JVM may have, in percent: for messages, and for maps and reminders. */
-    public static NodeMemory ofHeap(int percent, int dataPercent) {
-        long hundredth = Runtime.getRuntime().maxMemory() / 100;
+    /** Takes shares of a heap of so many bytes, in percent: for messages, and for maps and reminders. */
+    public static NodeMemory ofHeap(long heap, int percent, int dataPercent) {
+        long hundredth = heap / 100;
         return new NodeMemory(hundredth * percent, hundredth * dataPercent);
     }
 

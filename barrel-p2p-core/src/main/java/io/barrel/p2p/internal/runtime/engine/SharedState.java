@@ -55,7 +55,10 @@ public final class SharedState {
         this.config = config;
         this.runtime = runtime;
         MemoryConfig shares = MemoryConfig.of(config.parts());
-        this.memory = NodeMemory.ofHeap(shares.heapPercent(), shares.dataPercent());
+        long heap = PartConfigs.find(config.parts(), HeapSize.class)
+                .map(HeapSize::bytes)
+                .orElseGet(Runtime.getRuntime()::maxMemory);
+        this.memory = NodeMemory.ofHeap(heap, shares.heapPercent(), shares.dataPercent());
         this.subscribers = new Subscribers(
                 config.gossip(), statistics.gossipDropped(), runtime.clock()::millis, memory.listenerQueues());
     }
