@@ -56,6 +56,12 @@ abstract class SimApplication implements ClaimPort {
 
     @Override
     public final long wallMillis() {
-        return cluster.protocols().wallMillis(node);
+        long wall = cluster.protocols().wallMillis(node);
+        return isAlive() ? wall - cluster.protocols().machine(node).clock().deviation(wall, now()) : wall;
+    }
+
+    @Override
+    public final boolean isTimeInDoubt() {
+        return isAlive() && cluster.protocols().machine(node).clock().isInDoubt(now());
     }
 }

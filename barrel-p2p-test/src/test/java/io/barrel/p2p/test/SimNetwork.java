@@ -215,9 +215,9 @@ final class SimNetwork {
         return wall() + node.clockAhead();
     }
 
-    /** Two nodes exchanged their times in a handshake. Skipped if both clocks are right, as in most runs. */
+    /** Two nodes exchanged their times in a handshake. Skipped if no clock was set, as in most runs. */
     void clocksRead(SimNode one, SimNode other, boolean proven) {
-        if (one.clockAhead() != 0 || other.clockAhead() != 0) {
+        if (skipped != 0 || one.clockAhead() != 0 || other.clockAhead() != 0) {
             input(one, new NodeInput.ClockRead(other.id(), wall(other), proven));
             input(other, new NodeInput.ClockRead(one.id(), wall(one), proven));
         }

@@ -212,6 +212,7 @@ public final class Claims implements Capability {
     public boolean isResponsive() {
         RunningNode of = live;
         return of != null
+                && !of.node().isTimeInDoubt()
                 && of.view().pauseDetector().isFresh(of.node().now(), of.node().wallMillis());
     }
 

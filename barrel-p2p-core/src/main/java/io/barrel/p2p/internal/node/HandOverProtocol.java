@@ -116,8 +116,7 @@ final class HandOverProtocol {
         active = true;
         deadline = now + timeoutMillis;
         responseTimeout = INITIAL_TIMEOUT_MILLIS;
-        if (candidates.isEmpty()
-                && !states.durable().stream().allMatch(state -> state.sync().hasBeenSynchronized())) {
+        if (candidates.isEmpty() && states.isStarting()) {
             // It has not found out whether there are other members.
             failure = Outcome.UNREACHABLE;
         }

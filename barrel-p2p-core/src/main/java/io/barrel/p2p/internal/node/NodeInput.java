@@ -131,6 +131,9 @@ public sealed interface NodeInput extends ProtocolInput {
     /** This node is about to send its incarnation to another node; it must not be from the future. */
     record CheckClock() implements NodeInput {}
 
+    /** The clock of the database was read, in milliseconds since 1970. */
+    record DatabaseClockRead(long wallMillis) implements NodeInput {}
+
     /** The reason why others refused this node was removed: if it has no neighbour, it searches for a contact now. */
     record SeekContact() implements NodeInput {}
 

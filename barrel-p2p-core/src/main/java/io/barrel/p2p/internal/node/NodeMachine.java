@@ -6,6 +6,8 @@ import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.event.PeerUp;
 import io.barrel.p2p.gossip.Broadcast;
+import io.barrel.p2p.internal.base.clock.NodeClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.ProtocolInput;
@@ -39,6 +41,7 @@ import io.barrel.p2p.internal.protocol.swim.RosterInput;
 import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.protocol.swim.RosterTimer;
+import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -60,6 +63,7 @@ public final class NodeMachine {
     private final NodeOverlay overlay;
     private final NodeGossip gossip;
     private final NodeTime time;
+    private final ClockWitnesses witnesses;
     private final NodeRoster roster;
     private final ReplicatedStates states;
     private final NodeExchange exchange;
@@ -97,6 +101,8 @@ public final class NodeMachine {
                 this::apply,
                 () -> overlay.membership().activeCount() > 0,
                 this::onHandedOver);
+        this.witnesses = new ClockWitnesses(
+                context, overlay.membership(), roster.roster().view(), states);
         this.handOver = new HandOverProtocol(self, states, ports.links(), effects);
         this.lifecycle = new MembershipLifecycle(context, overlay, gossip, roster, states, leaveProtocol, handOver);
         this.exchange = new NodeExchange(context, time, roster.roster().view(), overlay.membership()::activeOrPending);
@@ -143,6 +149,11 @@ public final class NodeMachine {
         return handled;
     }
 
+    /** The time of this node. */
+    public NodeClock clock() {
+        return time.clock();
+    }
+
     /** The latest timestamp of this node's hybrid clock. */
     public long latestTimestamp() {
         return time.hybridClock().highWater();
@@ -171,26 +182,51 @@ public final class NodeMachine {
                 failure = e;
             }
         } else {
-            handled++;
-            checkClock();
-            steps.add(() -> dispatch(input));
+            if (handled++ == 0 && context.settings.withRoster()) {
+                scheduleHeartbeat();
+            }
+            checkClock(input);
         }
         steps.drain(failure);
     }
 
-    private void checkClock() {
-        NodeTime.Change change = time.check(context.now);
+    private void scheduleHeartbeat() {
+        effects.schedule(new NodeTimer.Heartbeat(), PauseDetector.HEARTBEAT_MILLIS);
+    }
+
+    /** Enqueues what follows from a pause or a step of the clock, and then the input. */
+    private void checkClock(ProtocolInput input) {
+        NodeTime.Change change = time.check(input, context.now, witnesses);
+        if (time.shouldAsk(context.now)) {
+            steps.add(() -> witnesses.ask(time.wallMillis()));
+        }
+        if (change == NodeTime.Change.NONE) {
+            steps.add(() -> dispatch(input));
+            return;
+        }
+        if (change != NodeTime.Change.SET_BACK) {
+            // Jobs and reminders learn of lost seats before they see the time.
+            states.onWakeUp(new NodeTimer.WakeState(ClaimReplica.NAME), context.now);
+        }
+        steps.add(() -> {
+            onClockChanged(change);
+            steps.add(() -> dispatch(input));
+        });
+    }
+
+    private void onClockChanged(NodeTime.Change change) {
         if (change == NodeTime.Change.SET_BACK) {
             // The states first, so that a node that learns of the new incarnation from this one finds its services
             // already.
             states.enqueue(new StateInput.IncarnationChanged(time.incarnation(), true), context.now);
             roster.enqueue(new RosterInput.ClockSetBack(time.incarnation()));
         }
-        if (change != NodeTime.Change.NONE) {
-            // Which entries are from the future has changed, on this node or on others.
-            ReplicaTimer spread = new ReplicaTimer.Propagate();
+        // Entries were missed, or which are from the future has changed, on this node or on others.
+        ReplicaTimer spread = new ReplicaTimer.Propagate();
+        states.enqueue(new ReplicaInput.TimerFired(spread), context.now);
+        states.retryDeferred();
+        if (change != NodeTime.Change.RESUMED) {
             roster.enqueue(new RosterInput.TimerFired(new RosterTimer.OfReplica(spread)));
-            states.enqueue(new ReplicaInput.TimerFired(spread), context.now);
             // Contacts that refused this node because of its clock may accept it now.
             steps.add(lifecycle::seekContact);
         }
@@ -243,14 +279,14 @@ public final class NodeMachine {
             handOver.onContactFound(found.contact(), context.now);
         } else if (input instanceof NodeInput.RevocationLifted lifted) {
             states.enqueue(new StateInput.MemberChanged(lifted.node()), context.now);
-        } else if (input instanceof NodeInput.ClockRead read) {
-            time.onPeerClock(read.node(), read.wallMillis(), read.authenticated());
         } else if (input instanceof NodeInput.SeekContact) {
             lifecycle.seekContact();
         } else if (input instanceof NodeInput.ProbeEnded ended) {
             roster.enqueue(new RosterInput.ProbeEnded(ended.peer(), ended.reached()));
-        } else if (input instanceof NodeInput.CheckClock) {
-            // This input only makes the node check its clock.
+        } else if (input instanceof NodeInput.CheckClock
+                || input instanceof NodeInput.ClockRead
+                || input instanceof NodeInput.DatabaseClockRead) {
+            // The check of the clock has handled these.
         } else {
             throw new UnhandledCaseException(input);
         }
@@ -271,6 +307,8 @@ public final class NodeMachine {
             states.onWakeUp(of, context.now);
         } else if (timer instanceof RelayTimer of) {
             exchange.onTimer(of);
+        } else if (timer instanceof NodeTimer.Heartbeat) {
+            scheduleHeartbeat();
         } else if (timer instanceof NodeTimer.HandOver) {
             handOver.tick(context.now);
         } else if (timer instanceof NodeTimer.Leave) {
@@ -300,9 +338,6 @@ public final class NodeMachine {
     }
 
     private void onReplica(NodeId from, ReplicaFrame frame) {
-        if (frame.wallMillis() != 0) {
-            time.onPeerClock(from, frame.wallMillis(), true);
-        }
         if (frame.replica().equals(NodeRoster.ROSTER)) {
             roster.enqueue(new RosterInput.Received(from, frame.message()));
         } else {

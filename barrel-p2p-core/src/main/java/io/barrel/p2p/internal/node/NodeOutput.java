@@ -103,6 +103,9 @@ public sealed interface NodeOutput extends ProtocolOutput {
      */
     record ClockSetBack(long incarnation, long aheadMillis) implements NodeOutput {}
 
+    /** Answer with {@link NodeInput.DatabaseClockRead}, if the shared store responds. */
+    record ReadDatabaseClock() implements NodeOutput {}
+
     /** Clocks differ, or agree again: must be logged. */
     record ClockSkewReported(ClockSkewReport report) implements NodeOutput {}
 

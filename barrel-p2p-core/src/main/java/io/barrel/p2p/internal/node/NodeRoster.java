@@ -50,6 +50,7 @@ final class NodeRoster {
                 context.settings.idleMillis(),
                 context.ports.links(),
                 time::millis,
+                time.pauses(),
                 context.ports.random(),
                 context.effects.nested(
                         (to, message) -> new ReplicaFrame(ROSTER, message, time.wallMillis()),

@@ -3,19 +3,30 @@ package io.barrel.p2p.internal.node;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.NodeClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
+import io.barrel.p2p.internal.protocol.ProtocolInput;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
 import io.barrel.p2p.internal.protocol.swim.RosterLinks;
-import io.barrel.p2p.wire.NodeId;
 import java.util.function.Consumer;
 
-/** The time of a node: notices when its clock was set, and whether its incarnation is from the future. */
+/** The time of a node: notices pauses and steps of its clock, and whether its incarnation is from the future. */
 final class NodeTime {
 
+    /** While its clock is disputed, a node asks for the time with exponential backoff, up to this interval. */
+    private static final long MAX_ASK_MILLIS = 8_000;
+
     private final NodeClock clock;
+    private final PauseDetector.Watch pauses;
     private final HybridClock hybridClock;
     private final HybridClock dataClock;
     private final RosterLinks links;
     private final Consumer<NodeOutput> outputs;
     private long incarnation;
+    private long askAt;
+    private long askInterval = PauseDetector.HEARTBEAT_MILLIS;
+    private boolean stepped;
 
     NodeTime(NodeSettings settings, NodePorts ports, Consumer<NodeOutput> outputs) {
         this.links = ports.links();
@@ -26,6 +37,7 @@ final class NodeTime {
                 settings.replica().maxClockSkew().toMillis(),
                 settings.maxClockDifferenceMillis(),
                 HybridClock.millis(incarnation));
+        this.pauses = clock.pauses().watch(PauseDetector.FAILOVER_MILLIS);
         this.hybridClock = new HybridClock(clock::millis, settings.replica().maxClockSkew());
         // Entries of this node must be later than the incarnation that writes them.
         hybridClock.advanceTo(incarnation);
@@ -61,11 +73,44 @@ final class NodeTime {
         return clock.isTooFarAhead();
     }
 
-    /** The clock of another node was read. A linked node reports its time itself, and only that counts. */
-    void onPeerClock(NodeId node, long wallMillis, boolean authenticated) {
-        if (authenticated || !links.isLinked(node)) {
-            clock.onPeerClock(node, wallMillis, authenticated);
+    NodeClock clock() {
+        return clock;
+    }
+
+    PauseDetector pauses() {
+        return clock.pauses();
+    }
+
+    /** Takes what an input says about other clocks. A linked node reports its time itself, and only that counts. */
+    private void read(ProtocolInput input) {
+        if (input instanceof NodeInput.ClockRead read && (read.authenticated() || !links.isLinked(read.node()))) {
+            clock.onPeerClock(
+                    read.node(),
+                    read.wallMillis(),
+                    read.authenticated() ? NodeClock.Source.HANDSHAKE : NodeClock.Source.REFUSED_HANDSHAKE);
         }
+        if (input instanceof NodeInput.Received received && received.message() instanceof ReplicaFrame frame) {
+            if (frame.wallMillis() != 0) {
+                clock.onPeerClock(received.from().node(), frame.wallMillis(), NodeClock.Source.MESSAGE);
+            }
+            if (frame.message() instanceof ReplicaMessage.Declined declined
+                    && declined.refusal().equals(ReplicaPolicy.Refusal.CLOCK_SKEW.label())) {
+                clock.onTimestampRefused();
+            }
+        }
+        if (input instanceof NodeInput.DatabaseClockRead read) {
+            clock.onDatabaseClock(read.wallMillis());
+        }
+    }
+
+    /** Whether to ask other clocks for the time now. */
+    boolean shouldAsk(long now) {
+        if (!stepped && (!clock.isHolding() || now < askAt)) {
+            return false;
+        }
+        askInterval = stepped ? PauseDetector.HEARTBEAT_MILLIS : Math.min(2 * askInterval, MAX_ASK_MILLIS);
+        askAt = now + askInterval;
+        return true;
     }
 
     /** This node continues with another incarnation, because others knew it by a later one. */
@@ -77,28 +122,34 @@ final class NodeTime {
     enum Change {
         /** Nothing important. */
         NONE,
+        /** The node has paused, or a doubt about that has ended. */
+        RESUMED,
         /** It was set, and neighbours should learn of it. */
         STEPPED,
         /** It was ahead and is right now: this node continues with {@link #incarnation}. */
         SET_BACK
     }
 
-    /** Checks the clock. */
-    Change check(long now) {
-        long ahead = clock.check(now);
+    /** Checks the clock before an input is handled. */
+    Change check(ProtocolInput input, long now, NodeClock.Witnesses witnesses) {
+        boolean wasInDoubt = pauses().isInDoubt();
+        stepped = clock.advance(now);
+        read(input);
+        long step = clock.decide(witnesses);
+        boolean resumed = pauses.poll() != null || wasInDoubt != pauses().isInDoubt();
         ClockSkewReport report = clock.nextReport();
         if (report.subject() != ClockSkewReport.Subject.NONE) {
             outputs.accept(new NodeOutput.ClockSkewReported(report));
         }
-        if (ahead == 0) {
-            return clock.hasStepped() ? Change.STEPPED : Change.NONE;
+        if (step >= 0) {
+            return stepped || step > 0 ? Change.STEPPED : resumed ? Change.RESUMED : Change.NONE;
         }
         hybridClock.resetIfAhead();
         dataClock.resetIfAhead();
         if (hybridClock.isAhead(incarnation)) {
             incarnation = hybridClock.now();
         }
-        outputs.accept(new NodeOutput.ClockSetBack(incarnation, ahead));
+        outputs.accept(new NodeOutput.ClockSetBack(incarnation, -step));
         return Change.SET_BACK;
     }
 

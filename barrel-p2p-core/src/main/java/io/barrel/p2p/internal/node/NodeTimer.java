@@ -15,6 +15,9 @@ sealed interface NodeTimer extends ProtocolTimer {
     /** Time to check which members have learned that this node leaves. */
     record Leave() implements NodeTimer {}
 
+    /** Time to show that the loop runs, and to check the clock. */
+    record Heartbeat() implements NodeTimer {}
+
     /** Time to check whether the hand-over makes progress. */
     record HandOver() implements NodeTimer {}
 }

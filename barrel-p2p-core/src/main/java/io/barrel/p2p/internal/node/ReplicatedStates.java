@@ -4,6 +4,7 @@ import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -69,6 +70,11 @@ final class ReplicatedStates {
     private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
     private final BooleanSupplier hasNeighbours;
     private final BooleanSupplier hasPeers;
+    private final NodeClock clock;
+
+    /** Writes that wait until the time is known. The limit on pending commands bounds them. */
+    private final List<StateCommand> deferred = new ArrayList<>();
+
     private boolean refusesWrites;
     private @Nullable StateCommand executing;
 
@@ -92,6 +98,7 @@ final class ReplicatedStates {
             BooleanSupplier hasNeighbours,
             BiConsumer<String, SyncOutput.HandedOver> handedOver) {
         this.context = context;
+        this.clock = time.clock();
         NodeSettings settings = context.settings;
         NodePorts ports = context.ports;
         this.handedOver = handedOver;
@@ -115,7 +122,8 @@ final class ReplicatedStates {
                     node -> liveness(roster, ports, node),
                     ports.random(),
                     members,
-                    settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always());
+                    settings.options(LeaseConfig.class, LeaseConfig.DEFAULT).always(),
+                    time.pauses());
             StatePorts of = portsWithClock.apply(time.hybridClock());
             StatePorts ofData = portsWithClock.apply(time.dataClock());
             ClaimConfig claim = settings.options(ClaimConfig.class, ClaimConfig.DEFAULT);
@@ -133,7 +141,8 @@ final class ReplicatedStates {
                             .isPresent(),
                     PartConfigs.find(settings.stateConfigs(), SharedStoreConfig.class)
                             .map(shared -> shared.reconcilePeriod().toMillis())
-                            .orElse(0L));
+                            .orElse(0L),
+                    time.pauses());
             add(new ServiceReplica(settings.replica(), of, outputsOf(ServiceReplica.NAME)));
             Scope scope = settings.options(Scope.class, Scope.NONE);
             ClaimReplica claims = new ClaimReplica(
@@ -191,6 +200,19 @@ final class ReplicatedStates {
     /** From now on the application cannot write to durable states: nobody would get what it writes. */
     void refuseWrites() {
         refusesWrites = true;
+        retryDeferred();
+    }
+
+    /** The time may be known now. */
+    void retryDeferred() {
+        List<StateCommand> commands = List.copyOf(deferred);
+        deferred.clear();
+        enqueue(commands, context.now);
+    }
+
+    /** Whether this node has yet to get the data of its cluster. */
+    boolean isStarting() {
+        return !durable.stream().allMatch(state -> state.sync().hasBeenSynchronized());
     }
 
     /** The effects of a replicated state: its messages and timers carry its name. */
@@ -273,9 +295,15 @@ final class ReplicatedStates {
             complete(command, CommandResult.refused("this node has no part " + command.stateName()));
             return;
         }
-        if (refusesWrites && state instanceof DurableState && !command.isMandatory()) {
-            complete(command, CommandResult.STOPPING);
-            return;
+        if (state instanceof DurableState && !command.isMandatory()) {
+            if (!refusesWrites && clock.pauses().isInDoubt()) {
+                deferred.add(command);
+                return;
+            }
+            if (refusesWrites || clock.isWrong()) {
+                complete(command, refusesWrites ? CommandResult.STOPPING : CommandResult.WRONG_CLOCK);
+                return;
+            }
         }
         context.steps.add(() -> {
             executing = command;

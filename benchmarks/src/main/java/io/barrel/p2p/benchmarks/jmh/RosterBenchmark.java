@@ -1,5 +1,6 @@
 package io.barrel.p2p.benchmarks.jmh;
 
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.swim.RosterLinks;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.protocol.swim.RosterSelf;
@@ -58,6 +59,7 @@ public class RosterBenchmark {
                 1_500,
                 new NoLinks(),
                 () -> EPOCH,
+                new PauseDetector(),
                 new SplittableRandom(1),
                 new IsolatedEffects<>(output -> {}));
         replica.install(RosterReplica.entries(alive, EPOCH));

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clocks of other nodes as they were last read, compared with this node's. Between two readings they are assumed to
@@ -25,6 +26,9 @@ final class PeerClocks {
     private final Map<NodeId, Reading> readings = new LinkedHashMap<>();
     private final Map<NodeId, Reading> authenticated = new LinkedHashMap<>();
     private boolean differ;
+
+    /** Whether the database confirms the last step of this node's clock; null if it has not answered. */
+    private @Nullable Boolean databaseVote;
 
     /**
      * A clock that was read.
@@ -79,14 +83,46 @@ final class PeerClocks {
     /** This node's clock was set: others may differ from now on. */
     void onLocalClockStepped() {
         differ = true;
+        databaseVote = null;
     }
 
-    /** Whether the clocks of nodes that proved who they are confirm this node's; true if there are none. */
-    boolean confirmsLocalClock(long wall, long now) {
-        ClockComparison comparison = compare(authenticated, wall, now);
-        boolean alone =
-                comparison.differing().isEmpty() && comparison.agreeing().isEmpty();
-        return alone || (comparison.decided() && comparison.localAhead() == 0);
+    void onDatabaseVote(boolean confirms) {
+        databaseVote = confirms;
+    }
+
+    /**
+     * Whether more than half of the clocks agree with this node's, and not only that one. Those of the database and of
+     * nodes that proved who they are count.
+     *
+     * @param asked how many other clocks there are at least
+     */
+    boolean confirmsLocalClock(long wall, long now, int asked) {
+        long agreeing =
+                countWithin(authenticated, wall, now, toleranceMillis) + (Boolean.TRUE.equals(databaseVote) ? 1 : 0);
+        int others = Math.max(asked, authenticated.size() + (databaseVote == null ? 0 : 1));
+        return agreeing > 0 && 2 * (agreeing + 1) > others + 1;
+    }
+
+    /** Whether the clock of a node that proved who it is was read recently. */
+    boolean hasAuthenticated(long now) {
+        return countWithin(authenticated, 0, now, Long.MAX_VALUE) > 0;
+    }
+
+    /** Whether clocks were read, and each differs from that time by more than so many milliseconds. */
+    boolean allDiffer(long wall, long now, long millis) {
+        Map<NodeId, Reading> clocks = hasAuthenticated(now) ? authenticated : readings;
+        return countWithin(clocks, wall, now, millis) == 0 && !clocks.isEmpty();
+    }
+
+    private static long countWithin(Map<NodeId, Reading> clocks, long wall, long now, long millis) {
+        expire(clocks, now);
+        return clocks.values().stream()
+                .filter(reading -> Math.abs(reading.offset() + now - wall) <= millis)
+                .count();
+    }
+
+    private static void expire(Map<NodeId, Reading> clocks, long now) {
+        clocks.values().removeIf(reading -> now - reading.at() >= READING_TTL_MILLIS);
     }
 
     /**
@@ -104,7 +140,7 @@ final class PeerClocks {
     }
 
     private ClockComparison compare(Map<NodeId, Reading> clocks, long wall, long now) {
-        clocks.values().removeIf(reading -> now - reading.at() >= READING_TTL_MILLIS);
+        expire(clocks, now);
         Map<NodeId, Long> ahead = new TreeMap<>();
         clocks.forEach((node, reading) -> ahead.put(node, reading.offset() + now - wall));
         long[] sorted = new long[ahead.size() + 1]; // with 0 for this node's clock

@@ -1,7 +1,10 @@
 package io.barrel.p2p.internal.client.schedule;
 
-import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import io.barrel.p2p.internal.protocol.replica.CommandResult;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
+import io.barrel.p2p.internal.state.reminder.CheckCommand;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
+import io.barrel.p2p.internal.state.task.JobState;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +16,8 @@ import java.util.function.Supplier;
 
 /**
  * Defers the scheduling of a repeating reminder until the node has read its shared store: the row may be the only copy of the
- * reminder's progress, and the write would replace it. Later calls for that reminder keep their order. Any thread.
+ * reminder's progress, and the write would replace it. Defers any call while the time is in doubt, because a delay
+ * counts from it. Later calls for that reminder keep their order. Any thread.
  */
 final class DeferredReminderCalls {
 
@@ -22,12 +26,12 @@ final class DeferredReminderCalls {
 
     private record Key(String topic, String name) {}
 
-    private final Supplier<Optional<? extends StateGateway>> running;
+    private final Supplier<Optional<? extends ClaimPort>> running;
 
     /** For each reminder, completes when its last deferred call was made or has failed. */
     private final Map<Key, CompletableFuture<Void>> last = new ConcurrentHashMap<>();
 
-    DeferredReminderCalls(Supplier<Optional<? extends StateGateway>> running) {
+    DeferredReminderCalls(Supplier<Optional<? extends ClaimPort>> running) {
         this.running = running;
     }
 
@@ -38,16 +42,17 @@ final class DeferredReminderCalls {
      */
     @SuppressWarnings("FutureReturnValueIgnored") // the stage does not fail
     <T> CompletionStage<T> inOrder(String topic, String name, boolean repeats, Supplier<CompletionStage<T>> call) {
-        StateGateway node = running.get().orElse(null);
+        ClaimPort node = running.get().orElse(null);
         boolean needsStore = repeats && node != null && node.lacksSharedStore(ScheduleReplica.NAME);
         Key key = new Key(topic, name);
-        if (node == null || (!needsStore && !last.containsKey(key))) {
+        if (node == null || (!needsStore && !node.isTimeInDoubt() && !last.containsKey(key))) {
             return call.get();
         }
         CompletableFuture<Void> made = new CompletableFuture<>();
         CompletableFuture<Void> before =
                 Objects.requireNonNullElse(last.put(key, made), CompletableFuture.completedFuture(null));
-        CompletableFuture<CompletionStage<T>> result = before.thenCompose(turn -> needsStore
+        CompletableFuture<CompletionStage<T>> result = before.thenCompose(turn -> awaitTime(node, key))
+                .thenCompose(turn -> needsStore
                         ? node.awaitSynchronized(TIMEOUT.toMillis())
                         : CompletableFuture.completedFuture(true))
                 .thenApply(isSynchronized -> {
@@ -63,5 +68,12 @@ final class DeferredReminderCalls {
             last.remove(key, made);
         });
         return result.thenCompose(stage -> stage);
+    }
+
+    /** The loop answers this command, which writes nothing, when it knows the time. */
+    private static CompletableFuture<CommandResult> awaitTime(ClaimPort node, Key key) {
+        return node.isTimeInDoubt()
+                ? node.submit(new CheckCommand(key.topic(), key.name(), JobState.CANCELLED))
+                : CompletableFuture.completedFuture(CommandResult.DONE);
     }
 }

@@ -126,8 +126,8 @@ public final class PreparedReminders {
     public Prepared prepare(Change change, @Nullable Prepared earlier) {
         ClaimPort node = node(change);
         awaitTurn(change);
-        if (pending.get(change.topic(), change.name()) != null) {
-            // That write gets its timestamp on the loop, and this one needs a later one.
+        if (pending.get(change.topic(), change.name()) != null || node.isClockWrong()) {
+            // That write gets its timestamp on the loop, and this one needs a later one. A wrong clock fails here.
             check(node, change, JobState.CANCELLED);
         }
         ScheduleReplica replica = replica(node);

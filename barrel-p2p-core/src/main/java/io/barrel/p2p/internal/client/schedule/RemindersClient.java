@@ -239,7 +239,7 @@ public final class RemindersClient implements Reminders, Capability {
             if (answer.outcome() == CommandResult.Outcome.FULL) {
                 throw new RemindersFullException("Cannot " + what + " of the topic " + topic + ": " + answer.detail());
             }
-            if (answer.equals(CommandResult.STOPPING)) {
+            if (answer.equals(CommandResult.STOPPING) || answer.equals(CommandResult.WRONG_CLOCK)) {
                 throw new IllegalStateException("Cannot " + what + " of the topic " + topic + ": " + answer.detail());
             }
             return answer.outcome() == CommandResult.Outcome.DONE

@@ -7,7 +7,6 @@ import io.barrel.p2p.internal.client.lease.Leases;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
-import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.internal.state.claim.GroupView.Participant;
 import io.barrel.p2p.internal.state.job.JobOperations.Operation;
 import io.barrel.p2p.internal.state.job.JobScheduler;
@@ -250,11 +249,7 @@ public final class SchedulesClient implements Schedules, Capability {
 
     /** A test kit has set the wall clock forward, to skip time in which nothing happens. */
     public void onTimeSkipped(long wallMillis) {
-        running.get()
-                .ifPresent(node -> node.state(ClaimReplica.NAME, ClaimReplica.class)
-                        .view()
-                        .pauseDetector()
-                        .skip(wallMillis));
+        running.get().ifPresent(node -> node.onTimeSkipped(wallMillis));
         submit(new ScheduleCommand.WallClockChanged());
     }
 

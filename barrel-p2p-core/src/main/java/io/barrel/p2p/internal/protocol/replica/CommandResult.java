@@ -14,6 +14,10 @@ public record CommandResult(Outcome outcome, String detail) {
     /** It was refused, because the node has begun to hand its entries over. */
     public static final CommandResult STOPPING = refused("this node is stopping");
 
+    /** It was refused, because it might have no effect with the timestamp that it would get. */
+    public static final CommandResult WRONG_CLOCK =
+            refused("the clock of this node is off by more than barrel.p2p.replica.max-clock-skew; run NTP");
+
     /** Whether a command was applied. */
     public enum Outcome {
         /** It was applied. */

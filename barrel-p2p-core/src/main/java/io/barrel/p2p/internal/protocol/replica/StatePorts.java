@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param random the only source of randomness
  * @param members how many members are alive or suspected, this node included
  * @param alwaysLeased whether all work needs a lease, because nodes that are no members may share it through the database
+ * @param pauses the pauses of the node
  */
 public record StatePorts(
         NodeId self,
@@ -31,4 +33,5 @@ public record StatePorts(
         Function<NodeId, @Nullable MemberLiveness> roster,
         RandomGenerator random,
         IntSupplier members,
-        boolean alwaysLeased) {}
+        boolean alwaysLeased,
+        PauseDetector pauses) {}

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.wire.NodeId;
 import java.util.function.BooleanSupplier;
@@ -18,6 +19,7 @@ import java.util.function.Predicate;
  * @param hasPeers whether the roster shows another member as alive or suspected
  * @param isAlive whether the roster shows a member as alive
  * @param reconcileMillis how often the cluster is reconciled with the {@link SharedStore}; 0 if the node has none
+ * @param pauses the pauses of the node
  */
 public record SyncPorts(
         NodeId self,
@@ -28,7 +30,8 @@ public record SyncPorts(
         BooleanSupplier hasNeighbours,
         BooleanSupplier hasPeers,
         Predicate<NodeId> isAlive,
-        long reconcileMillis) {
+        long reconcileMillis,
+        PauseDetector pauses) {
 
     /** The bound on the tombstones of each durable replica of a node. */
     public static final int MAX_TOMBSTONES = 1_000_000;

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.protocol.swim;
 
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -49,7 +50,7 @@ public final class RosterReplica {
     private final SuspicionProtocol suspicionProtocol;
     private final Prober prober;
     private final MassFailureProbe massFailureProbe;
-    private final LocalHealthMonitor localHealth;
+    private final PauseDetector.Watch pauses;
     private final LocalMembership local;
     private final Set<NodeId> neighbors = new HashSet<>();
     private final Map<NodeId, Long> linkIncarnations = new LinkedHashMap<>();
@@ -66,6 +67,7 @@ public final class RosterReplica {
      * @param idleMillis silence after which a link to an active peer is lost
      * @param links which links are up, and when traffic arrived over them
      * @param wallMillis milliseconds since 1970; may step
+     * @param pauses the pauses of the node
      * @param random the only source of randomness
      * @param effects through which it acts
      */
@@ -77,6 +79,7 @@ public final class RosterReplica {
             long idleMillis,
             RosterLinks links,
             LongSupplier wallMillis,
+            PauseDetector pauses,
             RandomGenerator random,
             Effects<ReplicaMessage, RosterTimer, RosterOutput> effects) {
         this.context = new RosterContext(
@@ -88,7 +91,7 @@ public final class RosterReplica {
         this.suspicionProtocol = new SuspicionProtocol(context, store, members, local::isIsolated, this::maxRttNanos);
         this.prober = new Prober(context, this::present);
         this.massFailureProbe = new MassFailureProbe(context, members, prober, neighbors::contains);
-        this.localHealth = new LocalHealthMonitor(2 * idleMillis);
+        this.pauses = pauses.watch(2 * PauseDetector.HEARTBEAT_MILLIS);
         this.retractWindowMillis = 2 * idleMillis;
     }
 
@@ -133,11 +136,9 @@ public final class RosterReplica {
      */
     public void handle(RosterInput input, long when) {
         now = when;
-        if (local.isJoined()) {
-            long pause = localHealth.detectPause(now);
-            if (pause > 0) {
-                suspicionProtocol.extend(pause);
-            }
+        PauseDetector.Pause pause = pauses.poll();
+        if (pause != null && local.isJoined()) {
+            suspicionProtocol.extend(pause.monotonicMillis());
         }
         if (input instanceof RosterInput.Delivered delivered) {
             onDelivered(delivered.origin(), delivered.broadcast());
@@ -173,13 +174,19 @@ public final class RosterReplica {
             return;
         }
         local.join(now);
-        localHealth.start(now);
-        context.schedule(new RosterTimer.Tick(), LocalHealthMonitor.TICK_MILLIS);
         scheduleProbe();
         if (!neighbors.isEmpty()) {
             // Probes from before the node left ended without a result.
             probePresumedDead();
         }
+    }
+
+    /**
+     * Whether a pause of this process is the likely reason for lost links, and not its peers. After Dadgar, Phillips
+     * and Currey, "Lifeguard: Local Health Awareness for More Accurate Failure Detection", DSN 2018.
+     */
+    private boolean isHeldOff() {
+        return pauses.hasResumedWithin(retractWindowMillis, now);
     }
 
     private void onClockSetBack(long incarnation) {
@@ -194,7 +201,6 @@ public final class RosterReplica {
         prober.stop();
         massFailureProbe.stop();
         local.leave(now);
-        context.cancel(new RosterTimer.Tick());
         context.cancel(new RosterTimer.Probe());
     }
 
@@ -213,9 +219,6 @@ public final class RosterReplica {
             // The other timers are for a node that is in the cluster.
         } else if (timer instanceof RosterTimer.Vouch of) {
             suspicionProtocol.onVouchTimer(of, now);
-        } else if (timer instanceof RosterTimer.Tick) {
-            localHealth.onTick(now);
-            context.schedule(timer, LocalHealthMonitor.TICK_MILLIS);
         } else if (timer instanceof RosterTimer.ProbeWave) {
             massFailureProbe.onTimer(now);
         } else if (timer instanceof RosterTimer.Probe) {
@@ -252,7 +255,7 @@ public final class RosterReplica {
             return;
         }
         if (reason == DownReason.NODEDOWN && !context.links().isLinked(peer) && !isFormerIncarnation(peer)) {
-            if (localHealth.isHeldOff(now) && !portClosed) {
+            if (isHeldOff() && !portClosed) {
                 prober.enqueue(peer, SuspicionReason.LINK_LOST);
             } else {
                 suspicionProtocol.accuse(peer, SuspicionReason.LINK_LOST, portClosed, now);
@@ -306,7 +309,7 @@ public final class RosterReplica {
                 store.handle(new ReplicaInput.SyncWith(node), now);
                 effects.emit(new RosterOutput.MemberReached(new Peer(node, member.address())));
             }
-        } else if (localHealth.isHeldOff(now)) {
+        } else if (isHeldOff()) {
             // The dial may have failed because this process was paused.
             prober.enqueue(node, probe.reason());
         } else {

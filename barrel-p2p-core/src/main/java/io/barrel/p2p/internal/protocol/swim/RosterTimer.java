@@ -16,9 +16,6 @@ public sealed interface RosterTimer extends ProtocolTimer {
     /** Time for the next wave of probes after a mass failure. */
     record ProbeWave() implements RosterTimer {}
 
-    /** Time to check whether this process was paused. */
-    record Tick() implements RosterTimer {}
-
     /** A suspicion has timed out. */
     record Suspicion(NodeId node) implements RosterTimer {}
 

@@ -125,7 +125,6 @@ final class InboundHandler implements TransportListener {
     private void dispatch(Link link, ProtocolMessage message) {
         if (message instanceof ReplicaFrame frame && frame.message() instanceof ReplicaMessage.Declined declined) {
             refusals.onDeclined(link.peer(), declined, driver.clocks().isSkewKnown(), loop.now());
-            return;
         }
         feed.feed(new NodeInput.Received(LinkView.peer(link), message));
         if (message instanceof MembershipMessage.NeighborReply reply && !reply.accepted()) {

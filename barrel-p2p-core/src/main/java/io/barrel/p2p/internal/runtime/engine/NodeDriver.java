@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Session;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
@@ -406,6 +407,10 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
         feed(new NodeInput.OfMembership(input));
     }
 
+    NodeClock clock() {
+        return machine.clock();
+    }
+
     void feed(ProtocolInput input) {
         feed.feed(input);
     }
@@ -516,6 +521,8 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             clockSet.run();
             sync.onClockCorrected();
             renewal.begin();
+        } else if (output instanceof NodeOutput.ReadDatabaseClock) {
+            sync.readDatabaseClock();
         } else if (output instanceof NodeOutput.ClockSkewReported of) {
             clocks.report(of.report());
         } else if (output instanceof NodeOutput.Refused refused) {

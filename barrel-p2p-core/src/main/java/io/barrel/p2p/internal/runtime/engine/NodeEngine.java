@@ -375,12 +375,28 @@ public final class NodeEngine
 
     @Override
     public long wallMillis() {
-        return context.runtime.clock().millis();
+        return wallTime().toEpochMilli();
     }
 
     @Override
     public Instant wallTime() {
-        return context.runtime.clock().instant();
+        Instant wall = context.runtime.clock().instant();
+        return wall.minusMillis(driver.clock().deviation(wall.toEpochMilli(), now()));
+    }
+
+    @Override
+    public boolean isTimeInDoubt() {
+        return driver.clock().isInDoubt(now());
+    }
+
+    @Override
+    public boolean isClockWrong() {
+        return driver.clock().isWrong();
+    }
+
+    @Override
+    public void onTimeSkipped(long millis) {
+        driver.clock().skip(millis);
     }
 
     @Override

@@ -227,6 +227,10 @@ final class SyncDriver {
         }
     }
 
+    void readDatabaseClock() {
+        Objects.requireNonNull(sharedStore).readClock();
+    }
+
     /** The clock was ahead, so rows of the shared store may be from the future. */
     void onClockCorrected() {
         if (sharedStore != null) {

@@ -62,6 +62,7 @@ public final class SharedStoreDriver {
             new InFlightLimit("changes to be written to the database", GroupCommit.MAX_CALLERS);
 
     private long lastRequestId;
+    private boolean readingClock;
 
     /** The states that have changes which only a reconciliation can write, each with the id of the one that will. */
     private final Map<String, Long> overflowed = new HashMap<>();
@@ -202,6 +203,32 @@ public final class SharedStoreDriver {
 
     private void feed(String stateName, SharedStoreInput input) {
         machine.accept(new NodeInput.OfSync(stateName, new SyncInput.OfSharedStore(input)));
+    }
+
+    /** Reads the clock of the store, unless that is in progress. The node asks again if it gets no answer. */
+    public void readClock() {
+        if (readingClock) {
+            return;
+        }
+        readingClock = true;
+        calls.call(store -> store.head(MapsReplica.NAME), new SharedStoreCalls.Callback<>() {
+            @Override
+            public void onSuccess(SharedStore.Head head) {
+                readingClock = false;
+                machine.accept(new NodeInput.DatabaseClockRead(head.millis()));
+            }
+
+            @Override
+            public void onFailure(StoreException failure) {
+                readingClock = false;
+                onTimeout(failure);
+            }
+
+            @Override
+            public void onTimeout(StoreException failure) {
+                log.atDebug().setCause(failure).log("The clock of the database could not be read");
+            }
+        });
     }
 
     /** Keeps the rows of this node's changes in memory. Their callers wait. */

@@ -11,13 +11,26 @@ public interface ClaimPort extends StateGateway {
     /** The monotonic clock of the loop, in milliseconds. */
     long now();
 
-    /** Milliseconds since 1970. */
+    /** The node's time of day, in milliseconds since 1970. */
     long wallMillis();
 
     /** The same, as precisely as the wall clock tells it. */
     default Instant wallTime() {
         return Instant.ofEpochMilli(wallMillis());
     }
+
+    /** Whether the wall clock has stepped, and it is not known yet which time is right. Writes wait meanwhile. */
+    default boolean isTimeInDoubt() {
+        return false;
+    }
+
+    /** Whether writes are refused because of the clock. */
+    default boolean isClockWrong() {
+        return false;
+    }
+
+    /** A test kit has set the wall clock forward by so many milliseconds, while the loop was idle. */
+    default void onTimeSkipped(long millis) {}
 
     /**
      * Runs a task that does not block after a delay, unless the node stops before.

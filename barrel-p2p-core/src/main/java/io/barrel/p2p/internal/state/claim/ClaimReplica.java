@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.state.claim;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -47,6 +48,9 @@ public final class ClaimReplica extends OwnedState {
     /** The capability that a node names in its sessions if it knows claims. */
     public static final String CAPABILITY = "coordination";
 
+    /** The loop of a node that holds a seat runs this often, so that a pause is measured more exactly. */
+    private static final long HOLDER_HEARTBEAT_MILLIS = 250;
+
     private final Map<String, ClaimGroup> groups = new HashMap<>();
     private final Map<String, Participation> participations = new TreeMap<>();
     private final Map<NodeId, Set<String>> byNode = new HashMap<>();
@@ -73,7 +77,7 @@ public final class ClaimReplica extends OwnedState {
         this.startupGate = new StartupGate(config.arrivalTimeout().toMillis());
         this.events = events;
         this.scopes = scopes;
-        this.view = new ClaimView(scopes.local());
+        this.view = new ClaimView(scopes.local(), ports.pauses().watch(PauseDetector.FAILOVER_MILLIS));
     }
 
     @Override
@@ -232,8 +236,9 @@ public final class ClaimReplica extends OwnedState {
                 changed.add(name);
             });
         }
-        view.pauseDetector().heartbeat(now(), wall);
-        if (clockValid == ports().clockIsWrong().getAsBoolean()) {
+        view.pauseDetector().poll();
+        if (clockValid
+                == (ports().clockIsWrong().getAsBoolean() || ports().pauses().isInDoubt())) {
             clockValid = !clockValid;
             participations.forEach((name, participation) -> {
                 if (!clockValid) {
@@ -359,7 +364,7 @@ public final class ClaimReplica extends OwnedState {
         for (Participation participation : participations.values()) {
             next = Math.min(next, participation.due());
             if (participation.hasSeats()) {
-                next = Math.min(next, now() + PauseDetector.PERIOD_MILLIS);
+                next = Math.min(next, now() + HOLDER_HEARTBEAT_MILLIS);
             }
         }
         if (!participations.isEmpty() && !startupGate.isOpen()) {

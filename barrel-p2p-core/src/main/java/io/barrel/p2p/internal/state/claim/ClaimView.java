@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.claim;
 
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.scope.Scope;
 import java.util.Map;
 import java.util.Set;
@@ -10,13 +11,14 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class ClaimView {
 
     private final Map<String, GroupView> groups = new ConcurrentHashMap<>();
-    private final PauseDetector pauseDetector = new PauseDetector();
+    private final PauseDetector.Watch pauses;
     private final Scope scope;
 
     /** Since when the {@link StartupGate} is open; {@link Long#MAX_VALUE} before it first opens. */
     private volatile long openSince = Long.MAX_VALUE;
 
-    ClaimView(Scope scope) {
+    ClaimView(Scope scope, PauseDetector.Watch pauses) {
+        this.pauses = pauses;
         this.scope = scope;
     }
 
@@ -36,8 +38,8 @@ public final class ClaimView {
     }
 
     /** Detects whether this node has paused recently. */
-    public PauseDetector pauseDetector() {
-        return pauseDetector;
+    public PauseDetector.Watch pauseDetector() {
+        return pauses;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.state.eviction;
 
 import io.barrel.p2p.cache.CachesEmptied;
 import io.barrel.p2p.cache.KeyHash;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
@@ -52,8 +53,6 @@ public final class EvictionReplica implements ReplicatedState {
      */
     static final int MAX_ENTRIES = 100_000;
 
-    private static final long CHECK_MILLIS = 30_000;
-
     /** Stands for all keys, where the entry without a key is one for nodes of e3651f1 only. */
     private static final KeyHash ALL_KEYS = new KeyHash(-1, -1);
 
@@ -66,12 +65,12 @@ public final class EvictionReplica implements ReplicatedState {
     private final EvictionPolicy policy;
     private final Replica replica;
     private final int maxEntries;
+    private final PauseDetector.Watch pauses;
     private final HealDetector healDetector = new HealDetector(PARTITION_MILLIS);
     private final BroadcastCoalescer broadcasts;
     private final List<Eviction> received = new ArrayList<>();
     private long incarnation;
     private long now;
-    private long wall;
     private long cleanSince;
     private long forwardedUntil = Long.MIN_VALUE;
     private long wakeAt = Long.MAX_VALUE;
@@ -98,6 +97,7 @@ public final class EvictionReplica implements ReplicatedState {
             int maxEntries) {
         this.scope = scope;
         this.ports = ports;
+        this.pauses = ports.pauses().watch(PARTITION_MILLIS);
         this.effects = effects;
         this.maxEntries = maxEntries;
         this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.EVICTIONS, effects::emit);
@@ -133,7 +133,7 @@ public final class EvictionReplica implements ReplicatedState {
 
     @Override
     public void handle(StateInput input, long when) {
-        checkClocks(when);
+        advanceTime(when);
         if (input instanceof ReplicaInput.Delta delta) {
             // Includes entries that are refused because of clock skew: an extra eviction is harmless.
             delta.entries().forEach(this::onEntry);
@@ -147,7 +147,11 @@ public final class EvictionReplica implements ReplicatedState {
             effects.emit(new StateOutput.CommandCompleted(submitted.command(), apply(submitted.command())));
         } else if (input instanceof StateInput.MemberChanged member) {
             if (healDetector.onMemberChanged(
-                    member.node(), ports.roster().apply(member.node()), cleanSince, now, wall)) {
+                    member.node(),
+                    ports.roster().apply(member.node()),
+                    cleanSince,
+                    now,
+                    ports.wallMillis().getAsLong())) {
                 reportMissed(CachesEmptied.APART);
             }
         } else if (input instanceof StateInput.IncarnationChanged reincarnated) {
@@ -173,16 +177,12 @@ public final class EvictionReplica implements ReplicatedState {
         scheduleWakeup(nextFlush);
     }
 
-    /** Checks both clocks for a pause: the monotonic one may stop while its machine is suspended. */
-    private void checkClocks(long when) {
-        long wallBefore = wall;
-        long before = now;
+    private void advanceTime(long when) {
         now = when;
-        wall = ports.wallMillis().getAsLong();
         if (!started) {
             started = true;
             cleanSince = now;
-        } else if (watching && Math.max(now - before, wall - wallBefore) >= PARTITION_MILLIS) {
+        } else if (pauses.poll() != null && watching) {
             reportMissed(CachesEmptied.PAUSED);
         }
     }
@@ -301,8 +301,7 @@ public final class EvictionReplica implements ReplicatedState {
         }
     }
 
-    private void scheduleWakeup(long nextFlush) {
-        long next = Math.min(nextFlush, watching ? now + CHECK_MILLIS : Long.MAX_VALUE);
+    private void scheduleWakeup(long next) {
         if (next < wakeAt) {
             wakeAt = next;
             effects.emit(new StateOutput.ScheduleWakeUp(Math.max(0, next - now)));

@@ -1,9 +1,9 @@
 package io.barrel.p2p.internal.state.task;
 
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.replica.DeadlineQueue;
 import io.barrel.p2p.internal.protocol.replica.StateOutput;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
-import io.barrel.p2p.internal.state.claim.PauseDetector;
 import io.barrel.p2p.internal.state.task.LocalTask.PendingPlan;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -28,7 +28,7 @@ public final class TaskRunner {
     private final StatePorts ports;
     private final long maxSkewMillis;
     private final ScheduleEntryTable table;
-    private final PauseDetector pauseDetector;
+    private final PauseDetector.Watch pauseDetector;
     private final LocalRuns runs;
     private final DeadlineQueue<String> deadlines;
     private final AttemptFailover failover;
@@ -53,7 +53,7 @@ public final class TaskRunner {
             StatePorts ports,
             long maxSkewMillis,
             ScheduleEntryTable table,
-            PauseDetector pauseDetector,
+            PauseDetector.Watch pauseDetector,
             LocalRuns runs,
             DeadlineQueue<String> deadlines,
             AttemptFailover failover,

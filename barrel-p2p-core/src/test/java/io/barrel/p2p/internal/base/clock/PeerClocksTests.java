@@ -50,7 +50,7 @@ class PeerClocksTests {
         verdict = clocks.compare(WALL, 0);
         assertThat(verdict.localAhead()).isEqualTo(HOUR);
         assertThat(verdict.differing()).containsExactly(entry(C, 3 * HOUR));
-        assertThat(clocks.confirmsLocalClock(WALL, 0)).isFalse();
+        assertThat(clocks.confirmsLocalClock(WALL, 0, 0)).isFalse();
     }
 
     @Test
@@ -69,7 +69,7 @@ class PeerClocksTests {
         read(A, -HOUR);
 
         assertThat(clocks.compare(WALL - HOUR + 10_000, 10_000).isUnanimous()).isTrue();
-        assertThat(clocks.confirmsLocalClock(WALL - HOUR + 10_000, 10_000)).isTrue();
+        assertThat(clocks.confirmsLocalClock(WALL - HOUR + 10_000, 10_000, 0)).isTrue();
     }
 
     @Test
@@ -90,8 +90,8 @@ class PeerClocksTests {
         clocks.addReading(C, WALL + HOUR, WALL, 0, false);
 
         assertThat(clocks.compare(WALL, 0).differing()).containsOnlyKeys(B, C);
-        assertThat(clocks.confirmsLocalClock(WALL, 0)).isTrue();
-        assertThat(clocks.confirmsLocalClock(WALL + HOUR, 0)).isFalse();
+        assertThat(clocks.confirmsLocalClock(WALL, 0, 0)).isTrue();
+        assertThat(clocks.confirmsLocalClock(WALL + HOUR, 0, 0)).isFalse();
     }
 
     @Property

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.protocol.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -54,7 +55,8 @@ class OwnedStateTests {
                             node -> new MemberLiveness(INCARNATION, true, false),
                             new SplittableRandom(1),
                             () -> 2,
-                            false),
+                            false,
+                            new PauseDetector()),
                     new RecordingEffects<>(outputs::add));
         }
 

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
@@ -80,6 +81,7 @@ final class ReplicaNet {
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final List<ReplicaEntry> setAside = new ArrayList<>();
         final Set<NodeId> neighbours = new HashSet<>();
+        final PauseDetector pauses = new PauseDetector();
         long skew;
 
         /** Whether its roster shows other members, though it may have no neighbour. */
@@ -107,8 +109,8 @@ final class ReplicaNet {
 
         private LwwMap durableMap() {
             LongSupplier wall = () -> EPOCH + now + skew;
-            StatePorts ports =
-                    new StatePorts(id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2, false);
+            StatePorts ports = new StatePorts(
+                    id, 1, clock, wall, () -> false, node -> null, random.split(), () -> 2, false, pauses);
             SyncPorts sync = new SyncPorts(
                     id,
                     wall,
@@ -118,7 +120,8 @@ final class ReplicaNet {
                     () -> !neighbours.isEmpty(),
                     () -> hasPeers || !neighbours.isEmpty(),
                     nodes::containsKey,
-                    0);
+                    0,
+                    pauses);
             return new LwwMap(config, ports, sync, rules, new RecordingEffects<>(this::act));
         }
 

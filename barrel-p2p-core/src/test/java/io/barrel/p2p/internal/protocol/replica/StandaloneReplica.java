@@ -18,7 +18,8 @@ public final class StandaloneReplica {
                 () -> false,
                 () -> false,
                 node -> false,
-                0);
+                0,
+                of.pauses());
     }
 
     /** Starts a replicated state, which is synchronized at once. */

@@ -6,6 +6,7 @@ import static io.barrel.p2p.internal.protocol.swim.RosterNet.timestamp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.event.SuspicionReason;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
@@ -47,6 +48,7 @@ class ProberTests {
                 }
             },
             () -> EPOCH + now,
+            new PauseDetector(),
             new SplittableRandom(1),
             new RecordingEffects<>(outputs::add));
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.protocol.swim;
 import io.barrel.p2p.event.DownReason;
 import io.barrel.p2p.event.P2pEvent;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
@@ -73,6 +74,7 @@ final class RosterNet {
         final Set<NodeId> recentlyHeard = new LinkedHashSet<>();
 
         private final Deque<Runnable> deferred = new ArrayDeque<>();
+        private final PauseDetector pauses = new PauseDetector();
         private boolean dead;
         private long pausedAt = -1;
 
@@ -92,8 +94,17 @@ final class RosterNet {
                     IDLE,
                     this,
                     () -> EPOCH + now + wallOffset,
+                    pauses,
                     random.split(),
                     new RecordingEffects<>(this::act));
+            heartbeat();
+        }
+
+        private void heartbeat() {
+            if (pausedAt < 0) {
+                pauses.heartbeat(now, now);
+            }
+            later(PauseDetector.HEARTBEAT_MILLIS, this::heartbeat);
         }
 
         @Override
@@ -120,6 +131,7 @@ final class RosterNet {
             if (pausedAt >= 0) {
                 deferred.add(() -> handle(input));
             } else {
+                pauses.heartbeat(now, now);
                 roster.handle(input, now);
             }
         }

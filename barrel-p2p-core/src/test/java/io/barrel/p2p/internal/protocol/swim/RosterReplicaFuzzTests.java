@@ -122,7 +122,7 @@ class RosterReplicaFuzzTests {
     private static RosterTimer timer(FuzzedRandom random) {
         return switch (random.nextInt(5)) {
             case 0 -> new RosterTimer.Probe();
-            case 1 -> new RosterTimer.Tick();
+            case 1 -> new RosterTimer.ProbeWave();
             case 2 -> new RosterTimer.Suspicion(random.any(NODES));
             case 3 -> new RosterTimer.Vouch(random.any(NODES), random.any(NODES));
             default -> new RosterTimer.OfReplica(random.any(FuzzedReplica.TIMERS));

@@ -294,7 +294,7 @@ class SuspicionTests extends RosterFixture {
     @Test
     void smallDelayIsNoPause() {
         know();
-        pauseProcess(1_400);
+        pauseProcess(900);
         millis(1);
         self.lose(X);
         assertThat(self.broadcastEntries(X, MemberStatus.SUSPECT)).hasSize(1);

@@ -9,6 +9,7 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
@@ -64,7 +65,17 @@ class ClaimReplicaFuzzTests {
                 ClaimConfig.builder().arrivalTimeout(Duration.ZERO).build(),
                 new GroupScopes(Scope.NONE, anyGroup -> true),
                 ReplicaConfig.DEFAULT,
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false),
+                new StatePorts(
+                        SELF,
+                        INCARNATION,
+                        clock,
+                        () -> wall,
+                        () -> false,
+                        roster::get,
+                        random,
+                        () -> 2,
+                        false,
+                        new PauseDetector()),
                 (group, before, after) -> List.of(),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -48,7 +49,8 @@ class ClaimReplicaTests {
                     roster::get,
                     new SplittableRandom(1),
                     () -> 2,
-                    false),
+                    false,
+                    new PauseDetector()),
             (group, before, after) -> List.of(),
             new RecordingEffects<>(outputs::add));
 

@@ -8,6 +8,7 @@ import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
@@ -58,8 +59,17 @@ class EvictionReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports =
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false);
+        StatePorts ports = new StatePorts(
+                SELF,
+                INCARNATION,
+                clock,
+                () -> wall,
+                () -> false,
+                roster::get,
+                random,
+                () -> 2,
+                false,
+                new PauseDetector());
         EvictionReplica replica =
                 new EvictionReplica(ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));

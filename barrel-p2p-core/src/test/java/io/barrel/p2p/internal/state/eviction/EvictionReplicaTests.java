@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.cache.CachesEmptied;
 import io.barrel.p2p.cache.KeyHash;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
@@ -41,19 +42,30 @@ class EvictionReplicaTests {
     private final Map<NodeId, MemberLiveness> roster = new HashMap<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private long wall = EPOCH;
+    private final PauseDetector pauses = new PauseDetector();
     private long now;
     private final EvictionReplica replica = replica();
 
     private EvictionReplica replica() {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         StatePorts ports = new StatePorts(
-                SELF, LONG_AGO, clock, () -> wall, () -> false, roster::get, new SplittableRandom(1), () -> 2, false);
+                SELF,
+                LONG_AGO,
+                clock,
+                () -> wall,
+                () -> false,
+                roster::get,
+                new SplittableRandom(1),
+                () -> 2,
+                false,
+                pauses);
         return new EvictionReplica(
                 ReplicaConfig.DEFAULT, Scope.NONE, ports, new RecordingEffects<>(outputs::add), MAX_ENTRIES);
     }
 
     private List<ProtocolOutput> handle(StateInput input) {
         outputs.clear();
+        pauses.heartbeat(now, wall);
         replica.handle(input, now);
         return List.copyOf(outputs);
     }

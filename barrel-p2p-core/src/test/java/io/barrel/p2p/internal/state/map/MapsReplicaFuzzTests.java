@@ -7,6 +7,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -53,8 +54,17 @@ class MapsReplicaFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports =
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false);
+        StatePorts ports = new StatePorts(
+                SELF,
+                INCARNATION,
+                clock,
+                () -> wall,
+                () -> false,
+                roster::get,
+                random,
+                () -> 2,
+                false,
+                new PauseDetector());
         MapsReplica replica = StandaloneReplica.started(new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add)));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.state.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
@@ -65,7 +66,8 @@ class MapsReplicaTests {
                     roster::get,
                     new Random(1),
                     () -> 2,
-                    false);
+                    false,
+                    new PauseDetector());
             this.replica = new MapsReplica(
                     ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(outputs::add));
             roster.put(this.name, new MemberLiveness(INCARNATION, true, false));

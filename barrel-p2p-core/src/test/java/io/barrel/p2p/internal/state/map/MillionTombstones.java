@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.state.map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StateInput;
@@ -27,7 +28,16 @@ class MillionTombstones {
         HybridClock clock = new HybridClock(() -> EPOCH, Duration.ofMinutes(1));
         NodeId self = NodeId.of("orders-5abb7aef@host-1");
         StatePorts ports = new StatePorts(
-                self, 1, clock, () -> EPOCH, () -> false, node -> null, new SplittableRandom(1), () -> 2, false);
+                self,
+                1,
+                clock,
+                () -> EPOCH,
+                () -> false,
+                node -> null,
+                new SplittableRandom(1),
+                () -> 2,
+                false,
+                new PauseDetector());
         MapsReplica maps = new MapsReplica(
                 ReplicaConfig.DEFAULT, ports, StandaloneReplica.ports(ports), new RecordingEffects<>(output -> {}));
         long before = heap();

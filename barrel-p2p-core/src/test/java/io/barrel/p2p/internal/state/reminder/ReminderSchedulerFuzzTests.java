@@ -9,6 +9,7 @@ import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.claim.LossReason;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
@@ -76,8 +77,17 @@ class ReminderSchedulerFuzzTests {
 
     private void play(FuzzedRandom random) {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
-        StatePorts ports =
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false);
+        StatePorts ports = new StatePorts(
+                SELF,
+                INCARNATION,
+                clock,
+                () -> wall,
+                () -> false,
+                roster::get,
+                random,
+                () -> 2,
+                false,
+                new PauseDetector());
         ClaimReplica claims = new ClaimReplica(
                 ClaimConfig.DEFAULT,
                 new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -63,7 +64,8 @@ class ReminderSchedulerTests {
             node -> null,
             new Random(1),
             () -> 2,
-            false);
+            false,
+            new PauseDetector());
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.claim.Fence;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -80,7 +81,8 @@ class ScheduleReplicaTests {
             node -> node.equals(UNKNOWN) ? null : new MemberLiveness(1, false, false, true),
             new Random(1),
             () -> 2,
-            false);
+            false,
+            new PauseDetector());
     private final ClaimReplica claims = new ClaimReplica(
             ClaimConfig.DEFAULT,
             new GroupScopes(Scope.NONE, anyGroup -> true),

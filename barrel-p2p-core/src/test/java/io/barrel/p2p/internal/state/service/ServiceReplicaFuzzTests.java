@@ -8,6 +8,7 @@ import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.fuzz.DecoderContract;
 import io.barrel.p2p.fuzz.FuzzedRandom;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.FuzzedReplica;
@@ -60,7 +61,17 @@ class ServiceReplicaFuzzTests {
         HybridClock clock = new HybridClock(() -> wall, Duration.ofMinutes(1));
         ServiceReplica replica = new ServiceReplica(
                 ReplicaConfig.DEFAULT,
-                new StatePorts(SELF, INCARNATION, clock, () -> wall, () -> false, roster::get, random, () -> 2, false),
+                new StatePorts(
+                        SELF,
+                        INCARNATION,
+                        clock,
+                        () -> wall,
+                        () -> false,
+                        roster::get,
+                        random,
+                        () -> 2,
+                        false,
+                        new PauseDetector()),
                 new RecordingEffects<>(outputs::add));
         FuzzedReplica hostile = new FuzzedReplica(random, () -> entry(random));
         while (random.hasMore()) {

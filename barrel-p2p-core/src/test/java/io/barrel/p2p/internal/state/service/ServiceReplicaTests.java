@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.event.ServiceDown;
 import io.barrel.p2p.event.ServiceRegistered;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
@@ -49,7 +50,8 @@ class ServiceReplicaTests {
                     roster::get,
                     new SplittableRandom(1),
                     () -> 2,
-                    false),
+                    false,
+                    new PauseDetector()),
             new RecordingEffects<>(outputs::add));
 
     private static long timestamp(long millis) {

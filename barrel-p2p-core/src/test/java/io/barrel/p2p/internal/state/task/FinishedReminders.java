@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
@@ -74,7 +75,8 @@ class FinishedReminders {
                     node -> null,
                     new SplittableRandom(id.hashCode()),
                     () -> 2,
-                    false);
+                    false,
+                    new PauseDetector());
             MemoryBudget memory = new NodeMemory(HEAP, HEAP / 100 * NodeMemory.DEFAULT_DATA_PERCENT).data();
             SyncPorts sync = new SyncPorts(
                     name,
@@ -85,7 +87,8 @@ class FinishedReminders {
                     () -> false,
                     () -> false,
                     node -> false,
-                    0);
+                    0,
+                    new PauseDetector());
             ClaimView claims = new ClaimReplica(
                             ClaimConfig.DEFAULT,
                             new GroupScopes(Scope.NONE, anyGroup -> true),

@@ -1,0 +1,65 @@
+package io.barrel.p2p.internal.node;
+
+import io.barrel.p2p.internal.base.PartConfigs;
+import io.barrel.p2p.internal.base.clock.NodeClock;
+import io.barrel.p2p.internal.protocol.hyparview.HyParView;
+import io.barrel.p2p.internal.protocol.replica.HashPrefix;
+import io.barrel.p2p.internal.protocol.replica.ReplicaFrame;
+import io.barrel.p2p.internal.protocol.replica.ReplicaMessage;
+import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import java.util.List;
+
+/** The clocks that can confirm a step of this node's: those of the other members, and that of the database. */
+final class ClockWitnesses implements NodeClock.Witnesses {
+
+    /** Each message of the roster carries the time. This is one that nodes of every release answer. */
+    private static final ReplicaMessage REQUEST =
+            new ReplicaMessage.Compare(0, List.of(new ReplicaMessage.Digest(HashPrefix.ROOT, 0)));
+
+    private final MachineContext context;
+    private final HyParView overlay;
+    private final Roster roster;
+    private final ReplicatedStates states;
+    private final boolean hasDatabase;
+
+    ClockWitnesses(MachineContext context, HyParView overlay, Roster roster, ReplicatedStates states) {
+        this.states = states;
+        this.context = context;
+        this.overlay = overlay;
+        this.roster = roster;
+        this.hasDatabase = PartConfigs.find(context.settings.stateConfigs(), SharedStoreConfig.class)
+                .isPresent();
+    }
+
+    @Override
+    public boolean exist() {
+        return connected() > 0
+                || roster.count(MemberStatus.ALIVE)
+                                + roster.count(MemberStatus.SUSPECT)
+                                + roster.count(MemberStatus.DEAD)
+                        > 1;
+    }
+
+    @Override
+    public int connected() {
+        return overlay.activeCount() + (hasDatabase ? 1 : 0);
+    }
+
+    @Override
+    public boolean areSought() {
+        return states.isStarting();
+    }
+
+    /** Asks the neighbours and the database for their time. */
+    void ask(long wallMillis) {
+        overlay.activeOrPending().stream()
+                .filter(context.ports.links()::isLinked)
+                .sorted()
+                .forEach(peer -> context.effects.send(peer, new ReplicaFrame(NodeRoster.ROSTER, REQUEST, wallMillis)));
+        if (hasDatabase) {
+            context.effects.emit(new NodeOutput.ReadDatabaseClock());
+        }
+    }
+}
