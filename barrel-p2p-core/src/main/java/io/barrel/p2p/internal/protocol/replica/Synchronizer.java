@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.clock.PauseDetector;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.replica.CopyStatus.Event;
@@ -19,10 +20,13 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     /** How often a copy that is not synchronized syncs with its neighbours, and checks its timeouts. */
     private static final long POLL_MILLIS = 250;
 
-    /** How often a synchronized copy with entries and neighbours shows that the loop runs. */
-    private static final long HEARTBEAT_MILLIS = 1_000;
+    /** How often a copy checks what is less urgent. */
+    private static final long SLOW_POLL_MILLIS = 1_000;
 
-    /** With no heartbeat for this long, on either clock, other nodes may have marked this one dead. */
+    /** How often a copy at rest checks whether it has to record that it runs. */
+    private static final long IDLE_MILLIS = ReplicaHistory.CHECKPOINT_MILLIS / 4;
+
+    /** After a pause this long, other nodes may have marked this one dead. */
     private static final long PAUSE_MILLIS = 3_000;
 
     /** Nodes that start together find each other in this time. */
@@ -63,6 +67,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private final LineageTracker lineages;
     private final AntiEntropy antiEntropy;
     private final SyncPorts ports;
+    private final PauseDetector.Watch pauses;
     private final RandomGenerator random;
     private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private final NeighbourSyncTable neighbours = new NeighbourSyncTable();
@@ -89,7 +94,6 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private long epoch;
 
     private long now;
-    private long wall;
     private long progressAt;
     private long neighbourAt;
     private long tryContactsAt;
@@ -112,6 +116,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         this.lineages = new LineageTracker(table, ports, effects::emit);
         this.antiEntropy = antiEntropy;
         this.ports = ports;
+        this.pauses = ports.pauses().watch(PAUSE_MILLIS);
         this.random = random;
         this.effects = effects;
         this.view = new SyncView(ports.memory());
@@ -136,16 +141,12 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return state == CopyStatus.FULL;
     }
 
-    /** Advances the time before an input is handled, and detects pauses. */
+    /** Advances the time before an input is handled, and takes note of a pause. */
     void advanceTime(long when) {
-        long wallNow = ports.wallMillis().getAsLong();
-        boolean heartbeatActive = period != 0 && period <= HEARTBEAT_MILLIS;
-        boolean monotonicPause = when - now >= PAUSE_MILLIS;
-        boolean missed = monotonicPause || wallNow - wall >= PAUSE_MILLIS;
         now = when;
-        wall = wallNow;
-        if (heartbeatActive && missed) {
-            transition(monotonicPause ? Event.RESUMED : Event.CLOCK_STEPPED);
+        PauseDetector.Pause pause = pauses.poll();
+        if (pause != null) {
+            transition(pause.monotonicMillis() >= PAUSE_MILLIS ? Event.RESUMED : Event.CLOCK_STEPPED);
             resumedAt = now;
             fallBehind();
         }
@@ -319,11 +320,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if (!history.isStarted()) {
             next = 0;
         } else if (!isSynchronized() && !left) {
-            next = isFull() ? HEARTBEAT_MILLIS : POLL_MILLIS;
-        } else if (!neighbours.isEmpty() && table.countedEntries() > 0) {
-            next = HEARTBEAT_MILLIS;
+            next = isFull() ? SLOW_POLL_MILLIS : POLL_MILLIS;
         } else {
-            next = history.isOnDisk() ? ReplicaHistory.CHECKPOINT_MILLIS : 0;
+            next = history.isOnDisk() ? IDLE_MILLIS : 0;
         }
         if (next != 0 && (period == 0 || next < period)) {
             period = next;
@@ -445,7 +444,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     @Override
     public void onSyncStarted(SyncRound session) {
         session.epoch = epoch;
-        session.startedWall = wall;
+        session.startedWall = ports.wallMillis().getAsLong();
     }
 
     @Override

@@ -90,6 +90,7 @@ final class ReplicaNet {
         /** Whether it sends no state of its copy, as release e3651f1. */
         boolean released;
 
+        private long heartbeatAt = now;
         private boolean off;
 
         private Node(String name, boolean lww, ReplicaPolicy policy, int maxEntries) {
@@ -136,8 +137,17 @@ final class ReplicaNet {
                 neighbours.remove(down.peer());
             }
             if (!off) {
+                heartbeat();
                 replica.handle(input, now);
             }
+        }
+
+        /** Shows the detector a loop that has run all the time, so that only a change of the skew is a pause. */
+        void heartbeat() {
+            for (; heartbeatAt < now; heartbeatAt += PauseDetector.HEARTBEAT_MILLIS) {
+                pauses.heartbeat(heartbeatAt, EPOCH + heartbeatAt + skew);
+            }
+            pauses.heartbeat(now, EPOCH + now + skew);
         }
 
         void put(String key, String value) {

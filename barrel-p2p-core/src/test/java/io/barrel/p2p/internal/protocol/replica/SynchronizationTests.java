@@ -188,6 +188,7 @@ class SynchronizationTests {
         founder.skew = Duration.ofHours(2).toMillis();
         founder.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()));
         other.skew = founder.skew;
+        other.heartbeat();
 
         assertThat(other.replica.isSynchronized(net.now)).isFalse();
         other.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Synchronize()));
