@@ -2,6 +2,7 @@ package io.barrel.p2p.store;
 
 import io.barrel.p2p.internal.base.InternalApi;
 import io.barrel.p2p.internal.io.storage.DurableStates;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice.DroppedEarly;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import java.time.Instant;
 import java.util.Optional;
@@ -24,6 +25,8 @@ public final class SyncStatus {
     private final long expectedEntries;
     private final long tombstones;
     private final long horizon;
+    private final long droppedEarly;
+    private final @Nullable String missedRemovals;
     private final long bytes;
     private final long maxBytes;
     private final long setAside;
@@ -36,6 +39,8 @@ public final class SyncStatus {
         this.expectedEntries = 0;
         this.tombstones = 0;
         this.horizon = 0;
+        this.droppedEarly = 0;
+        this.missedRemovals = null;
         this.bytes = 0;
         this.maxBytes = 0;
         this.setAside = 0;
@@ -61,6 +66,9 @@ public final class SyncStatus {
         this.expectedEntries = parts.sum(part -> Math.max(part.entries(), part.expectedEntries()));
         this.tombstones = parts.sum(SyncView::tombstones);
         this.horizon = Math.max(parts.maps().horizon(), parts.reminders().horizon());
+        this.droppedEarly =
+                parts.sum(part -> part.droppedEarly().map(DroppedEarly::count).orElse(0L));
+        this.missedRemovals = parts.missedRemovals().orElse(null);
         this.bytes = parts.maps().memory().used();
         this.maxBytes = parts.maps().memory().max();
         this.setAside = parts.sum(SyncView::setAside);
@@ -116,6 +124,19 @@ public final class SyncStatus {
      */
     public Optional<Instant> horizon() {
         return horizon == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(horizon));
+    }
+
+    /** How many tombstones the node has dropped for lack of room since its last start. */
+    public long droppedEarly() {
+        return droppedEarly;
+    }
+
+    /**
+     * Names the horizon and a member that may have missed tombstones which were {@linkplain #droppedEarly dropped early},
+     * until about an hour after that member has returned or was given up; otherwise empty.
+     */
+    public Optional<String> missedRemovals() {
+        return Optional.ofNullable(missedRemovals);
     }
 
     /** About how many bytes of heap maps, reminders and jobs take, without tombstones. */

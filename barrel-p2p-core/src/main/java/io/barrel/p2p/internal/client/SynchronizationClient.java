@@ -93,6 +93,8 @@ public final class SynchronizationClient implements Synchronization, Capability 
                 .register(registry);
         gauge("replica.tombstones", "Tombstones of removed keys and finished reminders", SyncStatus::tombstones)
                 .register(registry);
+        gauge("replica.dropped.early", "Tombstones dropped for lack of room since startup", SyncStatus::droppedEarly)
+                .register(registry);
         gauge("replica.horizon", "Age of the newest purged tombstone", this::horizonSeconds)
                 .baseUnit("seconds")
                 .register(registry);

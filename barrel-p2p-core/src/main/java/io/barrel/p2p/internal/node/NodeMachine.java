@@ -393,8 +393,10 @@ public final class NodeMachine {
             overlay.enqueue(new MembershipInput.MemberReached(reached.peer()));
         } else if (output instanceof RosterOutput.Remember remember) {
             overlay.enqueue(new MembershipInput.TrackLost(remember.peer()));
+            onRosterChanged(remember.peer().node());
         } else if (output instanceof RosterOutput.Forget forget) {
             overlay.enqueue(new MembershipInput.UntrackLost(forget.node()));
+            onRosterChanged(forget.node());
         } else if (output instanceof RosterOutput.KeepTombstones keep) {
             states.enqueue(new StateInput.KeepTombstones(keep.keep()), context.now);
         } else if (output instanceof RosterOutput.AdoptIncarnation adopt) {
@@ -404,6 +406,10 @@ public final class NodeMachine {
         } else {
             throw new UnhandledCaseException(output);
         }
+    }
+
+    private void onRosterChanged(NodeId node) {
+        states.onRosterChanged(node, roster().view().member(node).orElse(null), time.millis());
     }
 
     private void apply(StateOutput output) {
@@ -429,6 +435,7 @@ public final class NodeMachine {
         }
         NodeId member = event.subject();
         if (member != null) {
+            onRosterChanged(member);
             states.enqueue(new StateInput.MemberChanged(member), context.now);
         }
     }

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.base.PartConfigs;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.protocol.Effects;
+import io.barrel.p2p.internal.protocol.replica.AbsentMembers;
 import io.barrel.p2p.internal.protocol.replica.BroadcastCoalescer;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.DurableState;
@@ -37,6 +38,7 @@ import io.barrel.p2p.internal.state.revocation.RevocationReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import io.barrel.p2p.internal.state.service.ServiceReplica;
 import io.barrel.p2p.leader.LeaseConfig;
+import io.barrel.p2p.roster.Member;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.schedule.ScheduleConfig;
 import io.barrel.p2p.scope.Scope;
@@ -70,6 +72,7 @@ final class ReplicatedStates {
     private final BiConsumer<String, SyncOutput.HandedOver> handedOver;
     private final BooleanSupplier hasNeighbours;
     private final BooleanSupplier hasPeers;
+    private final AbsentMembers absent = new AbsentMembers();
     private final NodeClock clock;
 
     /** Writes that wait until the time is known. The limit on pending commands bounds them. */
@@ -139,6 +142,7 @@ final class ReplicatedStates {
                             .member(node)
                             .filter(member -> member.status() == MemberStatus.ALIVE)
                             .isPresent(),
+                    absent,
                     PartConfigs.find(settings.stateConfigs(), SharedStoreConfig.class)
                             .map(shared -> shared.reconcilePeriod().toMillis())
                             .orElse(0L),
@@ -195,6 +199,19 @@ final class ReplicatedStates {
         SyncInput input = new SyncInput.ContactsTried(tried.result());
         sync(input, now);
         enqueue(ClaimReplica.NAME, input, now);
+    }
+
+    /** Tracks who may miss removals. The member is null if the roster has dropped it. */
+    void onRosterChanged(NodeId node, @Nullable Member member, long wallMillis) {
+        if (member == null) {
+            absent.onUnlisted(
+                    node,
+                    wallMillis + context.settings.replica().tombstoneRetention().toMillis());
+        } else if (member.status() == MemberStatus.DEAD) {
+            absent.onDead(node, Math.min(wallMillis, member.since().toEpochMilli()));
+        } else {
+            absent.onBack(node, wallMillis);
+        }
     }
 
     /** From now on the application cannot write to durable states: nobody would get what it writes. */

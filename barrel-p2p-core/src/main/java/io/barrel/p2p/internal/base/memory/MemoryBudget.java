@@ -11,6 +11,7 @@ public final class MemoryBudget {
     private final long max;
     private final String exhaustedMessage;
     private final AtomicLong used = new AtomicLong();
+    private final AtomicLong lent = new AtomicLong();
 
     /**
      * A budget of which nothing is reserved.
@@ -46,6 +47,16 @@ public final class MemoryBudget {
     /** Releases reserved bytes. */
     public void release(long bytes) {
         used.addAndGet(-bytes);
+    }
+
+    /** Counts bytes that are used only while nobody reserves them; negative when they are given back. */
+    public void lend(long bytes) {
+        lent.addAndGet(bytes);
+    }
+
+    /** How many bytes are lent. They hinder no reservation. */
+    public long lent() {
+        return lent.get();
     }
 
     /** Whether one user of the budget may hold that many bytes and still leave a share to the others. */

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.internal.state.schedule.ScheduleReplica;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** The combined synchronization status of the replicated states that are kept on disk. Any thread. */
@@ -50,6 +51,16 @@ public record DurableStates(SyncView maps, SyncView reminders) {
     /** The sum of one of their numbers. */
     public long sum(ToLongFunction<SyncView> number) {
         return number.applyAsLong(maps) + number.applyAsLong(reminders);
+    }
+
+    /** Says which dropped tombstones a member may have missed; empty if there are none. */
+    public Optional<String> missedRemovals() {
+        return NAMES.stream()
+                .flatMap(name -> (name.equals(MapsReplica.NAME) ? maps : reminders)
+                        .droppedEarly().stream()
+                                .filter(dropped -> dropped.missedBy() != null)
+                                .map(dropped -> dropped.describe(noun(name))))
+                .reduce((first, second) -> first + " " + second);
     }
 
     /** Why this node cannot be synchronized while one of them is full, and what to do. */

@@ -188,6 +188,9 @@ final class AntiEntropy {
         });
         if (next != null) {
             send(round.peer(), next, round.withArchive);
+            if (next instanceof Push push && peerSummary != null && !round.withArchive) {
+                push.entries().forEach(table::onPushedWithoutArchive);
+            }
             return;
         }
         if (!round.session.isExhausted()) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DurableEntryTable extends EntryTable {
 
     /** The heap for an entry in the tree, without its bytes. */
-    private static final int ENTRY_OVERHEAD_BYTES = 96;
+    static final int ENTRY_OVERHEAD_BYTES = 96;
 
     /** An entry of a peer that grows by at most this is accepted beyond the limit: a job's run has begun or ended. */
     private static final int SMALL_GROWTH = 1_024;
@@ -93,6 +93,15 @@ final class DurableEntryTable extends EntryTable {
 
     int tombstones() {
         return tombstones.count();
+    }
+
+    TombstoneRetention retention() {
+        return tombstones;
+    }
+
+    /** Whether both should have the same archive. After an early drop, equal horizons do not show that. */
+    boolean hasSameArchiveAs(ReplicaSummary peer) {
+        return peer.horizon() == history.horizon() && (peer.horizon() == 0 || !tombstones.isEarly(peer.horizon()));
     }
 
     /** How many entries of other nodes were refused for lack of capacity. */
@@ -191,6 +200,7 @@ final class DurableEntryTable extends EntryTable {
         for (ReplicaEntry entry : entries) {
             if (entry.key().equals(ReplicaHistory.KEY)) {
                 history.restore(entry);
+                tombstones.onRestarted();
             } else if (isValid(self, entry)) {
                 restore(entry);
             } else if (policy.isAhead(entry.version())) {
@@ -259,6 +269,9 @@ final class DurableEntryTable extends EntryTable {
     @Override
     List<ReplicaEntry> removalsOf(ReplicaEntry remote, boolean byKey) {
         ReplicaEntry local = tree.get(remote.key());
+        if (!byKey && isActiveOnlyAtPeer(remote, local)) {
+            return List.of(rules.tombstone(remote).archived());
+        }
         if (local != null) {
             return local.isArchived() && isOlder(remote, local) ? List.of(local) : List.of();
         }
@@ -268,6 +281,39 @@ final class DurableEntryTable extends EntryTable {
             return List.of();
         }
         return List.of(byKey ? new ReplicaEntry(remote.key(), clear.version(), null) : clear);
+    }
+
+    /** Whether this node has archived or dropped a removal early, which the peer would send in every session. */
+    private boolean isActiveOnlyAtPeer(ReplicaEntry remote, @Nullable ReplicaEntry local) {
+        return !remote.isArchived()
+                && (local == null || (local.isArchived() && local.version().equals(remote.version())))
+                && remote.isWithinBounds()
+                && policy.refusal(remote).isEmpty()
+                && rules.isRemoval(remote)
+                && !rules.shouldArchive(remote)
+                && (local != null || tombstones.isBeforeHorizon(remote, history.horizon()));
+    }
+
+    /** A peer that asks for a removal so late has archived or dropped it, and one of release 1538250 does not say so. */
+    @Override
+    void onPushedWithoutArchive(ReplicaEntry entry) {
+        if (!entry.isArchived() && rules.isRemoval(entry) && tombstones.hasSpread(rules.changedAt(entry))) {
+            archive(entry);
+        }
+    }
+
+    /** Archives the entry of a key if that is due, without waiting for a sweep. */
+    void archiveIfDue(ByteString key) {
+        ReplicaEntry entry = tree.get(key);
+        if (entry != null && !entry.isArchived() && rules.shouldArchive(entry)) {
+            archive(entry);
+        }
+    }
+
+    private void archive(ReplicaEntry entry) {
+        if (entry.equals(tree.get(entry.key()))) {
+            whileSweeping(() -> replace(entry, rules.tombstone(entry).archived()));
+        }
     }
 
     static boolean isOlder(ReplicaEntry entry, ReplicaEntry other) {
@@ -302,6 +348,11 @@ final class DurableEntryTable extends EntryTable {
     }
 
     @Override
+    boolean isBorrowing() {
+        return tombstones.borrowed() > 0;
+    }
+
+    @Override
     DigestTree.Scope beginSweep() {
         List<ReplicaEntry> due = futureEntries.values().stream()
                 .filter(entry -> !policy.isAhead(entry.version()))
@@ -314,7 +365,7 @@ final class DurableEntryTable extends EntryTable {
         }
         clearArrived = false;
         clearIsUrgent = false;
-        boolean withArchive = tombstones.planSweep(tree, cleared);
+        boolean withArchive = tombstones.planSweep(tree, cleared, history.horizon());
         cleared = false;
         return withArchive ? DigestTree.Scope.EXPIRABLE : DigestTree.Scope.ACTIVE;
     }
@@ -361,14 +412,16 @@ final class DurableEntryTable extends EntryTable {
             whileSweeping(() -> drop(dueClears));
         }
         dueClears.clear();
+        tombstones.endSweep().ifPresent(notice -> outputs.accept(new SyncOutput.Report(notice)));
     }
 
     /** The horizon is written first, so that the disk never lacks a tombstone that the horizon does not cover. */
-    private void drop(List<ReplicaEntry> removals) {
+    void drop(List<ReplicaEntry> removals) {
         if (history.raiseHorizon(
                 removals.stream().mapToLong(rules::changedAt).max().orElse(0))) {
             history.save();
         }
+        removals.forEach(removal -> tombstones.onDropped(rules.changedAt(removal)));
         removals.forEach(this::expire);
     }
 }

@@ -145,13 +145,16 @@ class EntryTable {
     void onChanged(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {}
 
     /**
-     * The archived removals that end an entry of another node, which sync sessions do not show it otherwise.
+     * The archived removals that end or replace an entry of another node, which sync sessions do not show it otherwise.
      *
      * @param byKey whether that node takes an old removal only if it has an entry with the same key
      */
     List<ReplicaEntry> removalsOf(ReplicaEntry remote, boolean byKey) {
         return List.of();
     }
+
+    /** An entry was pushed to a peer that has an archive, in a session that leaves the archives out. */
+    void onPushedWithoutArchive(ReplicaEntry entry) {}
 
     /** Whether an entry has ended with others, and only waits for a sweep: then no peer gets it. */
     boolean isCleared(ReplicaEntry entry) {
@@ -165,6 +168,11 @@ class EntryTable {
 
     /** Whether the next sweep should not wait for its time. */
     boolean isSweepUrgent() {
+        return false;
+    }
+
+    /** Whether it uses heap that another replica may need at any time, so that a sweep may become urgent without an input. */
+    boolean isBorrowing() {
         return false;
     }
 

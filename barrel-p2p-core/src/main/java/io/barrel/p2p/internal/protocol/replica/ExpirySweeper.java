@@ -43,12 +43,16 @@ final class ExpirySweeper {
             urgent = true;
             schedule(Math.max(0, Math.min(MIN_INTERVAL_MILLIS, endedAt + MIN_INTERVAL_MILLIS - now)));
         } else if (!armed && table.needsSweep()) {
-            schedule(PERIOD_MILLIS);
+            schedule(table.isBorrowing() ? MIN_INTERVAL_MILLIS : PERIOD_MILLIS);
         }
     }
 
     void sweep(long now) {
         if (cursor.isEmpty()) {
+            if (!urgent && table.isBorrowing() && now - endedAt < PERIOD_MILLIS) {
+                armed = false;
+                return;
+            }
             scope = table.beginSweep();
         }
         List<ReplicaEntry> slice = new ArrayList<>();

@@ -5,8 +5,10 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -93,19 +95,40 @@ final class Reconciliation {
     SharedStoreOutput.Repair compare(List<Integer> buckets, List<SharedRow> rows) {
         SharedStoreOutput.Repair repair = newRepair();
         Map<ByteString, SharedRow> stored = new HashMap<>();
+        Set<ByteString> read = new HashSet<>();
         for (SharedRow row : rows) {
+            read.add(row.entry().key());
             if (merge(row, repair)) {
                 stored.put(row.entry().key(), row);
             }
         }
+        List<ReplicaEntry> dropped = new ArrayList<>();
         for (int bucket : buckets) {
             table.tree.walk(SharedRow.keysOf(bucket), ByteString.EMPTY, held -> {
-                export(held, stored.get(held.key()), repair);
+                if (!read.contains(held.key()) && wasDroppedEarly(held)) {
+                    dropped.add(held);
+                } else {
+                    export(held, stored.get(held.key()), repair);
+                }
                 return true;
             });
         }
+        table.drop(dropped);
         exported += repair.write().size();
         return repair;
+    }
+
+    /** Whether the store lacks a removal because another node had no room for it, and would delete its row again. */
+    private boolean wasDroppedEarly(ReplicaEntry held) {
+        long changedAt = rules.changedAt(held);
+        return last != null
+                && clockSkewMillis == 0
+                && last.copy().lineage() == history.lineage()
+                && changedAt <= last.copy().horizon()
+                && rules.isRemoval(held)
+                && !rules.isClear(held)
+                && table.retention().isEarly(changedAt)
+                && table.retention().isSeenByAll(changedAt);
     }
 
     private static SharedStoreOutput.Repair newRepair() {

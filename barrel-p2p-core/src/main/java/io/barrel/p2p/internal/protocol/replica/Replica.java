@@ -177,6 +177,13 @@ public final class Replica {
         return durable().table().fits(key, valueBytes);
     }
 
+    /** Replaces a value of a durable replica that has ended by its archived tombstone, without waiting for a sweep. */
+    public void archiveIfDue(ByteString key, long now) {
+        durable().table().archiveIfDue(key);
+        sweeper.arm(now);
+        durable().synchronizer().afterInput();
+    }
+
     /** How many entries count against {@link #MAX_ENTRIES}: all, or of a durable replica those that are no removals. */
     public int countedEntries() {
         return table.countedEntries();

@@ -1,12 +1,39 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.wire.NodeId;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** A notification about the synchronization of a durable replica. Its {@link SyncView} has changed already. */
 public sealed interface SyncNotice {
 
     /** It is in another phase. */
     record Changed() implements SyncNotice {}
+
+    /**
+     * It has dropped tombstones before the end of their retention, for lack of room.
+     *
+     * @param count how many since the start of the node
+     * @param horizon the time of the newest, in milliseconds since 1970
+     * @param missedBy a member that was absent then; null if all have seen them
+     */
+    record DroppedEarly(long count, long horizon, @Nullable NodeId missedBy) implements SyncNotice {
+
+        /** What an operator can do if a member has missed them. */
+        public static final String FIX = "If that node still runs, restart it with an empty data directory before it"
+                + " reconnects, which discards its unreplicated writes; otherwise repeat the removals. A larger heap"
+                + " or memory.data-percent keeps more tombstones, and clear() needs only one.";
+
+        /** Says what has happened to the replica with that content. */
+        public String describe(String noun) {
+            return "For lack of room, this node has dropped " + count + " tombstones of " + noun
+                    + " early; its horizon is " + Instant.ofEpochMilli(horizon) + ". "
+                    + (missedBy == null
+                            ? "No member is known to have missed them."
+                            : missedBy
+                                    + " was unreachable and may have missed them, so removed entries can come back.");
+        }
+    }
 
     /**
      * It relies on its own copy, because nothing came of its contacts or neighbours for that long.

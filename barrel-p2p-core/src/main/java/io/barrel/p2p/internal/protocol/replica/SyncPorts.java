@@ -18,6 +18,7 @@ import java.util.function.Predicate;
  * @param hasNeighbours whether the overlay has an active peer, even one that does not know this replica
  * @param hasPeers whether the roster shows another member as alive or suspected
  * @param isAlive whether the roster shows a member as alive
+ * @param absent the members that may have missed removals
  * @param reconcileMillis how often the cluster is reconciled with the {@link SharedStore}; 0 if the node has none
  * @param pauses the pauses of the node
  */
@@ -30,6 +31,7 @@ public record SyncPorts(
         BooleanSupplier hasNeighbours,
         BooleanSupplier hasPeers,
         Predicate<NodeId> isAlive,
+        AbsentMembers absent,
         long reconcileMillis,
         PauseDetector pauses) {
 

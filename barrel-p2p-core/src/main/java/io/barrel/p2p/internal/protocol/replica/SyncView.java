@@ -1,6 +1,8 @@
 package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.base.memory.MemoryBudget;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a durable replica. The loop writes it; any thread may read it. */
 public final class SyncView {
@@ -23,6 +25,7 @@ public final class SyncView {
     volatile int expectedEntries;
     volatile int tombstones;
     volatile long horizon;
+    volatile SyncNotice.@Nullable DroppedEarly droppedEarly;
     volatile long setAside;
     private final MemoryBudget memory;
 
@@ -53,6 +56,11 @@ public final class SyncView {
     /** How many of its entries are removals. */
     public int tombstones() {
         return tombstones;
+    }
+
+    /** The tombstones that it has dropped for lack of room since the start of the node; empty if there are none. */
+    public Optional<SyncNotice.DroppedEarly> droppedEarly() {
+        return Optional.ofNullable(droppedEarly);
     }
 
     /** The time of the newest tombstone that it has dropped, in milliseconds since 1970; 0 if there is none. */

@@ -336,6 +336,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         view.expectedEntries = isSynchronized ? 0 : Math.max(offered, neighbours.maxEntries());
         view.tombstones = table.tombstones();
         view.horizon = history.horizon();
+        view.droppedEarly = table.retention().report();
         view.setAside = lineages.setAside();
         SyncView.Phase waiting = neighbours.isEmpty() && state != CopyStatus.LOADING
                 ? SyncView.Phase.WAITING
@@ -416,10 +417,10 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         return neighbours.stateOf(peer);
     }
 
-    /** Copies with different horizons have different archives, which routine syncs would find again and again. */
+    /** Routine syncs would find the differences between two archives again and again. */
     @Override
     public boolean needsArchive(ReplicaSummary peer) {
-        return !isFull() && !peer.full() && (!isSynchronized() || peer.horizon() == history.horizon());
+        return !isFull() && !peer.full() && (!isSynchronized() || table.hasSameArchiveAs(peer));
     }
 
     /** An unsynchronized copy polls its neighbours. This one must need no completed session itself. */

@@ -1,15 +1,16 @@
 package io.barrel.p2p.internal.protocol.replica;
 
-import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.replica.ReplicaConfig;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
+import io.barrel.p2p.wire.NodeId;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the removals of a durable replica, and decides which of them are dropped: by their age, or the oldest because
- * there are too many. Times are in milliseconds since 1970. On the loop.
+ * Counts the removals of a durable replica, and decides which of them are dropped: by their age, or early because there
+ * are too many. Those that a member may not have seen first borrow the heap that values leave free, and give it back as
+ * values need it. Times are in milliseconds since 1970. On the loop.
  */
 final class TombstoneRetention {
 
@@ -19,8 +20,8 @@ final class TombstoneRetention {
     /** When a bound is exceeded, removals are dropped until this share of it is left. */
     private static final double LOW_WATERMARK = 0.9;
 
-    /** How many removals are sampled to find the oldest. The tree is ordered by hash, so the first are a sample. */
-    private static final int SAMPLE = 1_024;
+    /** An early drop is reported for this long after the absence, because removed entries return with the member. */
+    private static final long REPORT_MILLIS = 3_600_000;
 
     /** For this long after a start none is dropped by its age: after a stop of all nodes, others may start later. */
     private static final long HOLD_AFTER_START_MILLIS = 3_600_000;
@@ -32,6 +33,8 @@ final class TombstoneRetention {
     private static final long STEP_MILLIS = 600_000;
 
     private final DurableRules rules;
+    private final SyncPorts ports;
+    private final TombstoneCutoffs cutoffs;
     private final LongSupplier wallMillis;
     private final long retentionMillis;
     private final int maxCount;
@@ -41,10 +44,22 @@ final class TombstoneRetention {
     private long activeBytes;
     private long heldUntil;
 
-    /** Removals until these times are dropped by the present sweep: those of one key, and those that clear many. */
+    /** Until this time, members may be absent that this node knew before its restart. */
+    private long unknownMembersUntil;
+
+    /** All members are taken to have the removals until this time. */
+    private long seenUntil = Long.MAX_VALUE;
+
+    private AbsentMembers.@Nullable Absence absence;
+    private long droppedEarly;
+    private long earlyHorizon;
+    private SyncNotice.@Nullable DroppedEarly report;
+    private long reportedUntil;
+
+    /** The present sweep drops removals until this time by their age. */
     private long cutoff;
 
-    private long clearCutoff;
+    private boolean dropsEarly;
     private boolean archivesEarly;
 
     /** No archived removal is older than this. */
@@ -52,6 +67,8 @@ final class TombstoneRetention {
 
     TombstoneRetention(ReplicaConfig config, DurableRules rules, SyncPorts ports) {
         this.rules = rules;
+        this.ports = ports;
+        this.cutoffs = new TombstoneCutoffs(rules);
         this.wallMillis = ports.wallMillis();
         this.retentionMillis = config.tombstoneRetention().toMillis();
         this.maxCount = ports.maxTombstones();
@@ -67,7 +84,9 @@ final class TombstoneRetention {
     void count(ReplicaEntry removal, int bytes, int sign) {
         count += sign;
         if (removal.isArchived()) {
+            long before = borrowed();
             archivedBytes += (long) sign * bytes;
+            ports.memory().lend(borrowed() - before);
             if (sign > 0) {
                 onRetained(removal);
             }
@@ -76,9 +95,27 @@ final class TombstoneRetention {
         }
     }
 
+    /** How many bytes archived removals take beyond their own part. */
+    long borrowed() {
+        return Math.max(0, archivedBytes - maxBytes);
+    }
+
+    /** How many bytes they may take now. Of two replicas that both borrow, each is entitled to half. */
+    private long room() {
+        MemoryBudget memory = ports.memory();
+        long free = seenUntil == Long.MAX_VALUE ? 0 : Math.max(0, memory.max() - memory.used());
+        return maxBytes + Math.max(free / 2, free - (memory.lent() - borrowed()));
+    }
+
+    /** The node has run before. */
+    void onRestarted() {
+        unknownMembersUntil = heldUntil;
+        seenUntil = 0;
+    }
+
     /** Whether a bound is exceeded, so that a sweep should begin at once. */
     boolean isOverLimit() {
-        return count > maxCount || archivedBytes > maxBytes || activeBytes > maxBytes / 2;
+        return count > maxCount || archivedBytes > room() || activeBytes > maxBytes / 2;
     }
 
     /** A removal has ended an entry here. */
@@ -109,42 +146,77 @@ final class TombstoneRetention {
      * @param withArchive whether it must see the archived removals for another reason
      * @return whether it must see them; then it calls {@link #onRetained} for those that it keeps
      */
-    boolean planSweep(DigestTree tree, boolean withArchive) {
+    boolean planSweep(DigestTree tree, boolean withArchive, long horizon) {
         long now = wallMillis.getAsLong();
         // A hold that ends further ahead was set by a clock that was wrong.
         heldUntil = Math.min(heldUntil, now + HOLD_AFTER_START_MILLIS);
         cutoff = now < heldUntil ? 0 : retentionCutoff();
-        clearCutoff = cutoff;
+        absence = ports.absent().longest(horizon, now).orElse(null);
+        if (now < Math.min(unknownMembersUntil, heldUntil)) {
+            seenUntil = 0;
+        } else if (absence != null) {
+            seenUntil = absence.since();
+        } else {
+            seenUntil = ports.hasPeers().getAsBoolean() ? now - AbsentMembers.SPREAD_MILLIS : Long.MAX_VALUE;
+        }
         int archived = tree.size() - tree.size(HashPrefix.ROOT, false);
         archivesEarly = activeBytes > maxBytes / 2 || count - archived > maxCount / 2;
+        dropsEarly = false;
         if (archived > 0 && (count > maxCount || archivedBytes > maxBytes)) {
-            double byCount = (count - LOW_WATERMARK * maxCount) / archived;
-            double byBytes = 1 - LOW_WATERMARK * maxBytes / archivedBytes;
-            dropOldest(tree, Math.min(1, Math.max(byCount, byBytes)));
+            double byCount = count > maxCount ? 1 - (count - LOW_WATERMARK * maxCount) / archived : 1;
+            double byBytes = archivedBytes > room() ? LOW_WATERMARK * room() / archivedBytes : 1;
+            double seen = LOW_WATERMARK * maxBytes / archivedBytes;
+            dropsEarly = cutoffs.advance(tree, Math.min(byCount, byBytes), seen, seenUntil);
         }
-        boolean all = withArchive || Math.max(cutoff, clearCutoff) >= oldestArchived;
+        boolean all = withArchive || dropsEarly || cutoff >= oldestArchived;
         if (all) {
             oldestArchived = Long.MAX_VALUE;
         }
         return all;
     }
 
-    /** Moves the cutoffs so that this share of the archived removals is dropped, those that clear last. */
-    private void dropOldest(DigestTree tree, double share) {
-        List<ReplicaEntry> sample = new ArrayList<>();
-        tree.walk(
-                DigestTree.Scope.ARCHIVED,
-                HashPrefix.ROOT,
-                ByteString.EMPTY,
-                entry -> sample.add(entry) && sample.size() < SAMPLE);
-        sample.sort(Comparator.comparing(rules::isClear).thenComparingLong(rules::changedAt));
-        for (ReplicaEntry removal : sample.subList(0, (int) Math.ceil(share * sample.size()))) {
-            if (rules.isClear(removal)) {
-                clearCutoff = Math.max(clearCutoff, rules.changedAt(removal));
-            } else {
-                cutoff = Math.max(cutoff, rules.changedAt(removal));
-            }
+    /** Whether a removal of that time is younger than the retention. */
+    boolean isEarly(long changedAt) {
+        return changedAt > retentionCutoff();
+    }
+
+    /** Whether a removal of that time has reached all members that are not absent. */
+    boolean hasSpread(long changedAt) {
+        return changedAt <= wallMillis.getAsLong() - AbsentMembers.SPREAD_MILLIS;
+    }
+
+    /** Whether it has reached all members, as of the last sweep. */
+    boolean isSeenByAll(long changedAt) {
+        return hasSpread(changedAt) && changedAt <= seenUntil;
+    }
+
+    void onDropped(long changedAt) {
+        if (isEarly(changedAt)) {
+            droppedEarly++;
+            earlyHorizon = Math.max(earlyHorizon, changedAt);
         }
+    }
+
+    /** Updates the {@link #report} after a sweep, and returns it if it is to be logged. */
+    Optional<SyncNotice> endSweep() {
+        if (droppedEarly == 0) {
+            return Optional.empty();
+        }
+        long now = wallMillis.getAsLong();
+        NodeId member = report != null && now < reportedUntil ? report.missedBy() : null;
+        boolean isNews = report == null;
+        if (absence != null && absence.since() < earlyHorizon) {
+            isNews = member == null;
+            member = absence.member();
+            reportedUntil = now + REPORT_MILLIS;
+        }
+        report = new SyncNotice.DroppedEarly(droppedEarly, earlyHorizon, member);
+        return isNews ? Optional.of(report) : Optional.empty();
+    }
+
+    /** What was dropped early since the start; null if nothing was. */
+    SyncNotice.@Nullable DroppedEarly report() {
+        return report;
     }
 
     /** Whether the present sweep archives all removals, because those that are not archived take too much. */
@@ -154,13 +226,12 @@ final class TombstoneRetention {
 
     /** Whether the present sweep drops a removal. */
     boolean isDue(ReplicaEntry removal) {
-        return rules.changedAt(removal) <= (rules.isClear(removal) ? clearCutoff : cutoff);
+        return rules.changedAt(removal) <= cutoff || (dropsEarly && cutoffs.covers(removal));
     }
 
     /** Whether a removal of another node is one that this node has dropped, or would have. */
     boolean isBeforeHorizon(ReplicaEntry removal, long horizon) {
-        return rules.isClear(removal)
-                ? rules.changedAt(removal) <= Math.min(horizon, Math.max(clearCutoff, retentionCutoff()))
-                : rules.changedAt(removal) <= horizon;
+        long changedAt = rules.changedAt(removal);
+        return changedAt <= horizon && (!isEarly(changedAt) || cutoffs.covers(removal));
     }
 }

@@ -38,6 +38,12 @@ final class SyncLog {
     void report(String stateName, SyncNotice notice) {
         if (notice instanceof SyncNotice.Changed) {
             onChanged(durableStates.get());
+        } else if (notice instanceof SyncNotice.DroppedEarly dropped) {
+            boolean missed = dropped.missedBy() != null;
+            log.atLevel(missed ? Level.WARN : Level.INFO)
+                    .addKeyValue("node", self)
+                    .log(dropped.describe(DurableStates.noun(stateName))
+                            + (missed ? " " + SyncNotice.DroppedEarly.FIX : ""));
         } else if (notice instanceof SyncNotice.TimedOut timedOut) {
             onTimedOut(DurableStates.noun(stateName), timedOut);
         } else if (notice instanceof SyncNotice.ForeignLineage foreign) {

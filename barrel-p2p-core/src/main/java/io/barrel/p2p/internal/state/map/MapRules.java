@@ -90,7 +90,7 @@ public final class MapRules implements LwwRules {
 
     private boolean hasEnded(MapValue value, ReplicaEntry entry) {
         long now = wallMillis.getAsLong();
-        if (value.forgottenFrom() != 0 && now > value.forgottenFrom()) {
+        if (value.forgottenFrom() != 0 && now >= value.forgottenFrom()) {
             return true;
         }
         long writtenAt = HybridClock.millis(ReplicaPolicy.timestamp(entry.version(), 0));

@@ -7,7 +7,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
  *
  * @param bytes what the application wrote
  * @param expiresAt when the value expires; 0 for never
- * @param forgottenFrom when all nodes forget the entry; 0 for never
+ * @param forgottenFrom when all nodes replace it by a tombstone; 0 for never. Earlier releases set it after the expiry
  * @param incarnation the incarnation of the writer with which the value ends; 0 if it does not depend on that
  */
 public record MapValue(ByteString bytes, long expiresAt, long forgottenFrom, long incarnation) {}

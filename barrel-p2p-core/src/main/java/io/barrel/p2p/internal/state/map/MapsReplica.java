@@ -28,6 +28,7 @@ import io.barrel.p2p.internal.state.claim.ClaimReplica;
 import io.barrel.p2p.map.ReplicatedMaps;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +54,10 @@ public final class MapsReplica extends LwwState implements DurableState {
     /** The longest wait for a wall-clock time, because the clock may be set meanwhile. */
     private static final long MAX_WAIT_MILLIS = 60_000;
 
+    /** How many expired values one input replaces by tombstones, so that the loop stays responsive. */
+    private static final int MAX_ARCHIVED = 1_024;
+
     private final StatePorts ports;
-    private final long activeMillis;
     private final Effects<ReplicaEnvelope, ReplicaTimer, StateOutput> effects;
     private final BroadcastCoalescer broadcasts;
     private final Incarnations incarnations;
@@ -61,6 +65,7 @@ public final class MapsReplica extends LwwState implements DurableState {
     private final MapsView view;
     private final DeadlineQueue<ByteString> expiries =
             new DeadlineQueue<>(ByteString.unsignedLexicographicalComparator());
+    private final Queue<ByteString> expired = new ArrayDeque<>();
     private final Map<NodeId, Set<ByteString>> ephemeralKeys = new HashMap<>();
     private final Map<String, Set<ByteString>> changed = new LinkedHashMap<>();
     private long wakeAt = Long.MAX_VALUE;
@@ -93,7 +98,6 @@ public final class MapsReplica extends LwwState implements DurableState {
             Dependencies dependencies) {
         super(NAME, config, ports, sync, dependencies.rules(), effects);
         this.ports = ports;
-        this.activeMillis = ReplicaPolicy.activeMillis(config);
         this.view = dependencies.view();
         this.effects = effects;
         this.broadcasts = new BroadcastCoalescer(BroadcastCoalescer.Policy.MAPS, effects::emit);
@@ -220,30 +224,10 @@ public final class MapsReplica extends LwwState implements DurableState {
             return CommandResult.full(
                     "all maps together have " + ReplicatedMaps.MAX_ENTRIES + " keys, which is the maximum");
         }
-        ByteString bytes = MapEntryCodec.encode(
-                new MapValue(content, expiresAt, expiresAt == 0 ? 0 : forgottenFrom(before, expiresAt), incarnation));
+        ByteString bytes = MapEntryCodec.encode(new MapValue(content, expiresAt, expiresAt, incarnation));
         return map().replica().fits(key, bytes.size())
                 ? write.apply(bytes)
                 : CommandResult.full(sync().memory().exhaustedMessage());
-    }
-
-    /**
-     * The time from which nodes archive an entry that expires. If it replaces a value that does not expire, or one that
-     * has replaced such a value, nodes keep it as long as a tombstone, so that a node that was away does not bring the
-     * lasting value back. Otherwise they can forget it as soon as both have expired.
-     */
-    private long forgottenFrom(@Nullable ReplicaEntry before, long expiresAt) {
-        if (before == null) {
-            return expiresAt;
-        }
-        MapValue former = Optional.ofNullable(before.value())
-                .flatMap(MapEntryCodec::value)
-                .orElse(null);
-        if (former == null || former.expiresAt() == 0) {
-            return expiresAt + activeMillis;
-        }
-        boolean replacedLasting = former.forgottenFrom() - former.expiresAt() >= activeMillis;
-        return Math.max(former.forgottenFrom(), expiresAt + (replacedLasting ? activeMillis : 0));
     }
 
     @Override
@@ -349,12 +333,23 @@ public final class MapsReplica extends LwwState implements DurableState {
         } else {
             throw new UnhandledCaseException(input);
         }
-        expiries.pollDue(ports.wallMillis().getAsLong(), this::refreshView);
+        expire(now);
         if (!changed.isEmpty()) {
             effects.emit(new StateOutput.Notify(new MapNotice(Map.copyOf(changed))));
             changed.clear();
         }
         scheduleWakeup(now);
+    }
+
+    /** Hides the values that have expired, and frees their heap. Their tombstones keep older values from coming back. */
+    private void expire(long now) {
+        expiries.pollDue(ports.wallMillis().getAsLong(), key -> {
+            refreshView(key);
+            expired.add(key);
+        });
+        for (int i = 0; i < MAX_ARCHIVED && !expired.isEmpty(); i++) {
+            map().replica().archiveIfDue(expired.remove(), now);
+        }
     }
 
     /** Writes the values that last while this node is here again, with its new incarnation. */
@@ -387,7 +382,7 @@ public final class MapsReplica extends LwwState implements DurableState {
 
     private void scheduleWakeup(long now) {
         long next = broadcasts.flushThrottled(now, ports.members());
-        long expiry = expiries.nextDeadline();
+        long expiry = expired.isEmpty() ? expiries.nextDeadline() : 0;
         if (expiry != Long.MAX_VALUE) {
             long wait = expiry - ports.wallMillis().getAsLong();
             next = Math.min(next, now + Math.max(1, Math.min(wait, MAX_WAIT_MILLIS)));

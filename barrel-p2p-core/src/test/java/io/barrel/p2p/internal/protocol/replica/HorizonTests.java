@@ -254,6 +254,29 @@ class HorizonTests {
     }
 
     @Test
+    void memberThatTheRosterHasDroppedCountsUntilItsTombstonesDoNotFit() {
+        net.dataBytes = 600_000;
+        Node a = start("a");
+        a.absent.onDead(ReplicaNet.node("away"), ReplicaNet.EPOCH + net.now);
+        a.absent.onUnlisted(ReplicaNet.node("away"), Long.MAX_VALUE);
+        removeLongKeys(a, 0, 1_000);
+        net.run(Duration.ofHours(2));
+        assertThat(a.replica.sync().tombstones()).isEqualTo(1_000);
+
+        removeLongKeys(a, 1_000, 2_000);
+        net.run(WHILE);
+        assertThat(a.replica.sync().droppedEarly().orElseThrow().missedBy()).isEqualTo(ReplicaNet.node("away"));
+        assertThat(a.replica.sync().tombstones()).isLessThan(300);
+    }
+
+    private void removeLongKeys(Node node, int from, int to) {
+        for (int i = from; i < to; i++) {
+            remove(node, "k".repeat(400) + i);
+            net.run(Duration.ofMillis(100));
+        }
+    }
+
+    @Test
     void nodesWithDifferentHorizonsGoQuiet() {
         Node large = start("large");
         net.maxTombstones = 200;

@@ -81,6 +81,7 @@ final class ReplicaNet {
         final Map<ByteString, ReplicaEntry> disk = new LinkedHashMap<>();
         final List<ReplicaEntry> setAside = new ArrayList<>();
         final Set<NodeId> neighbours = new HashSet<>();
+        final AbsentMembers absent = new AbsentMembers();
         final PauseDetector pauses = new PauseDetector();
         long skew;
 
@@ -121,6 +122,7 @@ final class ReplicaNet {
                     () -> !neighbours.isEmpty(),
                     () -> hasPeers || !neighbours.isEmpty(),
                     nodes::containsKey,
+                    absent,
                     0,
                     pauses);
             return new LwwMap(config, ports, sync, rules, new RecordingEffects<>(this::act));

@@ -18,6 +18,7 @@ public final class StandaloneReplica {
                 () -> false,
                 () -> false,
                 node -> false,
+                new AbsentMembers(),
                 0,
                 of.pauses());
     }

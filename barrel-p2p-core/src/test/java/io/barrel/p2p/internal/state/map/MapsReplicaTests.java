@@ -329,15 +329,14 @@ class MapsReplicaTests {
     @Test
     void valueThatIsRenewedHidesTheLastingOneToo() {
         one.put("a", "lasting");
+        other.receiveFrom(one);
         one.put("a", "short", Duration.ofHours(3), false);
         advance(Duration.ofHours(2));
         one.put("a", "renewed", Duration.ofHours(3), false);
-        advance(Duration.ofMinutes(3 * 60 + 59));
-        sweep();
+        advance(Duration.ofHours(3));
+        compare(other, one);
         assertThat(one.get("a")).isNull();
-        assertThat(one.replica.map().replica().countedEntries()).isOne();
-        advance(Duration.ofMinutes(2));
-        sweep();
+        assertThat(other.get("a")).isNull();
         assertThat(one.replica.map().replica().countedEntries()).isZero();
     }
 

@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.base.memory.MemoryBudget;
 import io.barrel.p2p.internal.base.memory.NodeMemory;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.RecordingEffects;
+import io.barrel.p2p.internal.protocol.replica.AbsentMembers;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEnvelope;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
@@ -87,6 +88,7 @@ class FinishedReminders {
                     () -> false,
                     () -> false,
                     node -> false,
+                    new AbsentMembers(),
                     0,
                     new PauseDetector());
             ClaimView claims = new ClaimReplica(

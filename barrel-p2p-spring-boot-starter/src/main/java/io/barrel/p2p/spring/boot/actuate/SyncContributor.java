@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.actuate;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.engine.NodeInfo;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice.DroppedEarly;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
 import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
@@ -34,6 +35,8 @@ final class SyncContributor implements EndpointContributor {
         endpoint.line("sync", this::describe);
         endpoint.section("sync", this::describe);
         endpoint.check(() -> node.node().stream().flatMap(this::problems));
+        endpoint.check(() -> node.synchronization().status().missedRemovals().stream()
+                .map(cause -> Problem.warning("tombstones_dropped", "sync", null, cause, DroppedEarly.FIX)));
     }
 
     private Stream<Problem> problems(NodeInfo info) {

@@ -201,6 +201,13 @@ class ProblemsTests {
     }
 
     @Test
+    void droppedTombstonesThatAMemberHasMissedAreAWarning() {
+        mock.sync.missedRemovals = Optional.of("b@h may have missed them.");
+
+        assertThat(found()).containsExactly("warning tombstones_dropped sync");
+    }
+
+    @Test
     void refusalAndFullHeapAreReportedAtOnce() {
         mock.attempts = new JoinAttempts(1, 1, Map.of());
         haveJustStarted();

@@ -22,6 +22,7 @@ const TITLES = {
     database_shared: "Tables are shared",
     node_unreachable: "Node is unreachable",
     not_synchronized: "Not synchronized",
+    tombstones_dropped: "Tombstones dropped",
     evictions_local: "Evictions stay local",
     name_conflict: "Name conflict",
     not_joined: "Not joined",

@@ -1,0 +1,63 @@
+package io.barrel.p2p.internal.protocol.replica;
+
+import io.barrel.p2p.wire.NodeId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The members that may have missed removals because they were marked dead. One that has left in order is none of them: it
+ * records its downtime. Times are in milliseconds since 1970. On the loop.
+ */
+public final class AbsentMembers {
+
+    /** Within this time a member either gets a removal or is marked dead: four default periods of anti-entropy. */
+    static final long SPREAD_MILLIS = 120_000;
+
+    private static final int MAX = 1_024;
+
+    private final Map<NodeId, Absence> absences = new LinkedHashMap<>();
+
+    /**
+     * A member may lack the removals after {@code since}, until the time {@code until}.
+     *
+     * @param listed whether the roster still has it
+     */
+    record Absence(NodeId member, long since, long until, boolean listed) {}
+
+    /** A member was marked dead at that time. If too many are absent, the earlier ones stand for it. */
+    public void onDead(NodeId member, long at) {
+        Absence before = absences.remove(member);
+        long since = before != null && at < before.until() ? before.since() : at - SPREAD_MILLIS;
+        if (absences.size() == MAX) {
+            absences.values().removeIf(absence -> !absence.listed() || absence.until() <= at);
+        }
+        if (absences.size() < MAX) {
+            absences.put(member, new Absence(member, since, Long.MAX_VALUE, true));
+        }
+    }
+
+    /** A member is not dead. If it was, it has the time of the longest sync session to catch up. */
+    public void onBack(NodeId member, long now) {
+        update(member, now + AntiEntropy.MAX_SESSION_MILLIS, true);
+    }
+
+    /** The roster has dropped a dead member, which may still run beyond a network partition. It counts until that time. */
+    public void onUnlisted(NodeId member, long until) {
+        update(member, until, false);
+    }
+
+    private void update(NodeId member, long until, boolean listed) {
+        absences.computeIfPresent(
+                member, (name, was) -> new Absence(name, was.since(), Math.min(was.until(), until), listed));
+    }
+
+    /** The longest absence. A member that the roster has dropped is given up once the horizon has passed it. */
+    Optional<Absence> longest(long horizon, long now) {
+        absences.values().removeIf(absence -> absence.until() <= now);
+        return absences.values().stream()
+                .filter(absence -> absence.listed() || absence.since() >= horizon)
+                .min(Comparator.comparingLong(Absence::since));
+    }
+}
