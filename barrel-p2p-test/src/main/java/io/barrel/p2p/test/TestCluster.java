@@ -41,7 +41,7 @@ public abstract sealed class TestCluster implements AutoCloseable permits InMemo
 
     private final ClusterBuilder settings;
     private final TestDirectories directories = TestDirectories.create();
-    private final TestEventLog log = new TestEventLog(this::now);
+    final TestEventLog log = new TestEventLog(this::now);
     private final List<TestNode> nodes = new ArrayList<>();
     private final List<String> contacts = new ArrayList<>();
     private final NodeFaults faults = new NodeFaults(this);

@@ -48,4 +48,6 @@ final class TestEventLog {
                 .map(type::cast)
                 .toList();
     }
+
+synchronized void clear() { events.clear(); }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.evidence;
 
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,10 +14,12 @@ final class Plot {
 
     private final XYChart chart;
 
-    Plot(String title, String x, String y) {
+    Plot(String title, String x, String y) { this(title, x, y, 900, 540); }
+
+Plot(String title, String x, String y, int width, int height) {
         chart = new XYChartBuilder()
-                .width(900)
-                .height(540)
+                .width(width)
+                .height(height)
                 .title(title)
                 .xAxisTitle(x)
                 .yAxisTitle(y)
@@ -35,8 +38,16 @@ final class Plot {
         return this;
     }
 
-    void write(Path file) throws IOException {
+    Plot withoutMarkers() { chart.getStyler().setMarkerSize(0); return this; }
+
+void write(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         BitmapEncoder.saveBitmap(chart, file.toString(), BitmapEncoder.BitmapFormat.PNG);
     }
+
+/** Writes plots as the panels of one picture, row by row. */
+static void write(List<Plot> panels, int columns, Path file) throws IOException {
+List<XYChart> charts = panels.stream().map(panel -> panel.chart).toList();
+BitmapEncoder.saveBitmap(List.copyOf(charts), panels.size() / columns, columns, file.toString(), BitmapEncoder.BitmapFormat.PNG);
+}
 }

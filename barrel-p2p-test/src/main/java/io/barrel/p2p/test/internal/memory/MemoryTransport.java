@@ -204,7 +204,7 @@ final class MemoryTransport implements Transport {
 
     void send(MemoryTransport to, int bytes, Runnable packet) {
         bytesSent += bytes;
-        network.send(this, to, packet);
+        network.send(this, to, bytes, packet);
     }
 
     void received(int bytes) {
