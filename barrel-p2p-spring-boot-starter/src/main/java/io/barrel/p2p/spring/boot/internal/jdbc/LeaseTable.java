@@ -4,7 +4,14 @@ import io.barrel.p2p.leader.LeaseRequest;
 import io.barrel.p2p.scope.Scope;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.JdbcTemplate;
 
@@ -17,7 +24,20 @@ import org.springframework.jdbc.core.JdbcTemplate;
  */
 final class LeaseTable {
 
+    /** Locks have no fencing token, so their rows may go, and applications make up their names. Other rows stay, for their terms. */
+    private static final String LOCK = "lock:";
+
+    /** So many rows of free locks stay, so that a fixed set of names causes no deletes. */
+    static final int KEPT_LOCKS = 1_000;
+
+    /** Each time that a node has added so many rows of locks, it deletes up to twice as many. */
+    static final int PRUNE_EVERY = 64;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.LeaseTable");
+
     private final Database database;
+    private final AtomicLong addedLocks = new AtomicLong();
+    private final AtomicBoolean pruningFailed = new AtomicBoolean();
 
     private record Row(Scope scope, long term, boolean held) {}
 
@@ -33,7 +53,13 @@ final class LeaseTable {
         }
         long term = rows.stream().mapToLong(row -> row.term() + 1).reduce(minimumTerm, Math::max);
         boolean exists = rows.stream().anyMatch(row -> isOwn(row, request));
-        if (!(exists ? takeOver(jdbc, request, term) : insert(jdbc, request, term))) {
+        boolean isLock = request.name().startsWith(LOCK);
+        if (isLock && !exists && addedLocks.getAndIncrement() % PRUNE_EVERY == 0) {
+            pruneLocks(jdbc);
+        }
+        boolean taken = exists && takeOver(jdbc, request, term);
+        // The row of a lock may have been deleted since it was read.
+        if (!taken && ((exists && !isLock) || !insert(jdbc, request, term))) {
             return OptionalLong.empty();
         }
         if (rows(jdbc, request).stream().anyMatch(row -> !isOwn(row, request) && (row.held() || row.term() >= term))) {
@@ -41,6 +67,25 @@ final class LeaseTable {
             return OptionalLong.empty();
         }
         return OptionalLong.of(term);
+    }
+
+    private void pruneLocks(JdbcTemplate jdbc) {
+        String free = " from p2p_lease where cluster_name = ? and expires_at <= :now and lease_name ";
+        String surplus = "like '" + LOCK + "%' limit " + 2 * PRUNE_EVERY + " offset " + KEPT_LOCKS;
+        List<String> names =
+                jdbc.queryForList(sql("select lease_name" + free + surplus), String.class, database.cluster());
+        if (names.isEmpty()) {
+            return;
+        }
+        try {
+            jdbc.update(
+                    sql("delete" + free + "in (?" + ", ?".repeat(names.size() - 1) + ")"),
+                    Stream.concat(Stream.of(database.cluster()), names.stream()).toArray());
+        } catch (DataAccessException e) {
+            log.atLevel(pruningFailed.getAndSet(true) ? Level.DEBUG : Level.WARN)
+                    .setCause(e)
+                    .log("Cannot delete the rows of free locks. Check that the user may delete from p2p_lease");
+        }
     }
 
     private static boolean isOwn(Row row, LeaseRequest request) {

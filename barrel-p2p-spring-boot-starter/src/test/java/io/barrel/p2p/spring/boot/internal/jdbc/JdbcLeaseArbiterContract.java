@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -101,6 +102,28 @@ abstract class JdbcLeaseArbiterContract {
 
         assertThat(done(arbiter.acquire(request("c"), 1))).isEmpty();
         assertThat(IntStream.range(0, 20)).allMatch(renewal -> done(arbiter.renew(request("b"))));
+    }
+
+    @Test
+    void rowsOfFreeLocksAreBoundedAndOthersStay() {
+        JdbcLeaseArbiter arbiter = arbiter();
+        LeaseRequest held = new LeaseRequest("lock:z", ORDERS, "a", LONG);
+        String rows = IntStream.range(0, LeaseTable.KEPT_LOCKS + 100)
+                .mapToObj(i -> "('shop', 'lock:order-" + i + "', '', 'orders', 'a', 1, 0, 0)")
+                .collect(Collectors.joining(", "));
+        done(arbiter.acquire(held, 1));
+        database.autoCommit(jdbc -> jdbc.update("insert into p2p_lease values " + rows));
+        done(arbiter.acquire(request("a"), 100));
+        done(arbiter.release(request("a")));
+
+        assertThat(done(arbiter().acquire(new LeaseRequest("lock:new", ORDERS, "b", LONG), 1)))
+                .isPresent();
+
+        List<String> names =
+                database.autoCommit(jdbc -> jdbc.queryForList("select lease_name from p2p_lease", String.class));
+        assertThat(names).hasSize(LeaseTable.KEPT_LOCKS + 3);
+        assertThat(done(arbiter.renew(held))).isTrue();
+        assertThat(done(arbiter.acquire(request("b"), 1))).hasValue(101);
     }
 
     @Test
