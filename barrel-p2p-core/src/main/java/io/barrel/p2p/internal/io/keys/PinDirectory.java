@@ -228,22 +228,25 @@ final class PinDirectory {
     }
 
     /**
-     * Removes a pin, durably.
+     * Removes pins, durably.
      *
-     * @param before the current pins, including that one
+     * @param pins the current pins, from which they are taken unless this fails
      */
-    void remove(NodeId node, Map<NodeId, Pin> before) throws IOException {
-        Path file = fileOf(node);
-        recoverStaged(file, pinned(node, before));
-        files.delete(file);
-        files.forceDirectory(file);
+    void remove(List<NodeId> nodes, Map<NodeId, Pin> pins) throws IOException {
+
+        for (NodeId node : nodes) {
+            recoverStaged(fileOf(node), pinned(node, pins));
+            files.delete(fileOf(node));
+        }
+        files.forceDirectory(index);
+        nodes.forEach(pins::remove);
         try {
-            save(without(node, before.values()));
+            save(pins.values());
         } catch (IOException e) {
             log.atWarn()
                     .setCause(e)
-                    .addKeyValue("node", node)
-                    .log("The pin of {} is removed, but the index names it until it is written again", node);
+                    .addKeyValue("node", nodes.get(0))
+                    .log("The pin of {} is removed, but the index names it until it is written again", nodes.get(0));
         }
     }
 

@@ -14,6 +14,7 @@ import io.barrel.p2p.internal.protocol.handshake.HandshakeParameters;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeReport;
 import io.barrel.p2p.internal.protocol.handshake.PinChange;
 import io.barrel.p2p.internal.protocol.handshake.RegistryCheck;
+import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.security.Candidate;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
@@ -40,6 +41,7 @@ public final class NodeAuthenticator implements Authenticator {
 
     private final Handshake.Factory handshakes;
     private final FileTrustStore trust;
+    private final Roster roster;
     private final AuthStatistics statistics;
     private final BiPredicate<NodeId, Session> stale;
     private final AdmissionController admissions;
@@ -62,6 +64,7 @@ public final class NodeAuthenticator implements Authenticator {
     public NodeAuthenticator(
             Handshake.Factory handshakes,
             FileTrustStore trust,
+            Roster roster,
             AuthStatistics statistics,
             BiPredicate<NodeId, Session> stale,
             AdmissionController admissions,
@@ -72,6 +75,7 @@ public final class NodeAuthenticator implements Authenticator {
             ClockSkewMonitor clocks) {
         this.handshakes = handshakes;
         this.trust = trust;
+        this.roster = roster;
         this.statistics = statistics;
         this.stale = stale;
         this.admissions = admissions;
@@ -141,6 +145,9 @@ public final class NodeAuthenticator implements Authenticator {
         NodeId node = change.node();
         Optional<Pin> before = trust.find(node);
         try {
+            if (before.isEmpty()) {
+                trust.prune(roster);
+            }
             // Two handshakes of one name may be in flight: the first key pinned is the key.
             if (!trust.apply(change)) {
                 return AuthFailure.KEY_MISMATCH;

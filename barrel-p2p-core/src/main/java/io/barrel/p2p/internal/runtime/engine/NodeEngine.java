@@ -155,6 +155,7 @@ public final class NodeEngine
         this.authenticator = new NodeAuthenticator(
                 context.handshakes,
                 context.trust,
+                driver.roster(),
                 context.shared.authStatistics,
                 driver::isStale,
                 new AdmissionController(

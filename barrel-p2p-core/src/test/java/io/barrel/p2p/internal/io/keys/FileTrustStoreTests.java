@@ -13,10 +13,15 @@ import io.barrel.p2p.internal.io.disk.FastTempDir;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.protocol.handshake.NodeIdentity;
 import io.barrel.p2p.internal.protocol.handshake.PinChange;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.roster.Suspicion;
 import io.barrel.p2p.security.Pin;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.security.TrustStoreFullException;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.p2p.wire.PeerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +32,8 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +86,57 @@ class FileTrustStoreTests {
         assertThat(store.pins()).containsExactly(newer, pin);
         assertThat(trusted.resolve("orders@host-1.pub")).hasBinaryContent(key(1).bytes());
         assertNothingIsOpenToOthers(data.resolve("keys"));
+    }
+
+    @Test
+    void oldestFirstUsePinsOfNodesThatAreNoMembersAreDropped() {
+        FileTrustStore early = FileTrustStore.open(trusted, 1_000, at(0), new SecureFiles(), 32);
+        PublicKey key = key(1);
+        List<Pin> kept = new ArrayList<>(List.of(
+                early.pin(ORDERS, key, Pin.Source.TOFU),
+                early.pin(BILLING, key, Pin.Source.OPERATOR),
+                early.pin(SHOUTING, key, Pin.Source.SUCCESSION)));
+        for (int i = 0; i < FileTrustStore.PRUNE_BATCH; i++) {
+            early.pin(NodeId.of("old-" + i + "@host"), key, Pin.Source.TOFU);
+        }
+        FileTrustStore store = FileTrustStore.open(trusted, 1_000, at(1), new SecureFiles(), 32);
+        for (int i = 0; i < FileTrustStore.KEPT_DEPARTED; i++) {
+            kept.add(store.pin(NodeId.of("new-" + i + "@host"), key, Pin.Source.TOFU));
+        }
+
+        store.prune(new AliveMembers(List.of(NodeId.of("self@host"))));
+        assertThat(store.size()).as("while the node is alone").isEqualTo(kept.size() + FileTrustStore.PRUNE_BATCH);
+        store.prune(new AliveMembers(List.of(NodeId.of("self@host"), ORDERS)));
+
+        assertThat(FileTrustStore.open(trusted, 1_000, at(2)).pins()).containsExactlyInAnyOrderElementsOf(kept);
+    }
+
+    private record AliveMembers(List<NodeId> nodes) implements Roster {
+
+        @Override
+        public List<Member> members() {
+            return nodes.stream()
+                    .map(node -> new Member(
+                            node, 1, MemberStatus.ALIVE, new PeerAddress("host", 1), Map.of(), NOW, null, null, null))
+                    .toList();
+        }
+
+        @Override
+        public int count(MemberStatus status) {
+            return status == MemberStatus.ALIVE ? nodes.size() : 0;
+        }
+
+        @Override
+        public Optional<Member> member(NodeId node) {
+            return members().stream()
+                    .filter(member -> member.node().equals(node))
+                    .findAny();
+        }
+
+        @Override
+        public List<Suspicion> suspicions() {
+            return List.of();
+        }
     }
 
     @Test

@@ -3,7 +3,9 @@ package io.barrel.p2p.internal.runtime.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.framing.Session;
+import io.barrel.p2p.internal.client.RosterClient;
 import io.barrel.p2p.internal.io.keys.AuthStatistics;
 import io.barrel.p2p.internal.io.keys.FileTrustStore;
 import io.barrel.p2p.internal.io.link.ManualLoop;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** In which order a node decides about an authenticated peer, and on what. */
 class NodeAuthenticatorTests {
@@ -58,6 +61,7 @@ class NodeAuthenticatorTests {
                     throw new AssertionError("no handshake is made here");
                 },
                 trust,
+                new RosterClient(Optional::empty, new NotRunning(LoggerFactory.getLogger(getClass()), Optional::empty)),
                 new AuthStatistics(),
                 (node, session) -> session.incarnation() < LINKED,
                 admissions,
