@@ -49,5 +49,7 @@ final class TestEventLog {
                 .toList();
     }
 
-synchronized void clear() { events.clear(); }
+    synchronized void clear() {
+        events.clear();
+    }
 }

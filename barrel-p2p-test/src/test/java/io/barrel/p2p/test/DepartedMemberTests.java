@@ -2,8 +2,8 @@ package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.leader.Candidacy;
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.security.AuthConfig;
 import io.barrel.p2p.security.Cookie;
@@ -43,18 +43,26 @@ class DepartedMemberTests {
     @ValueSource(ints = {1, 2})
     void claimsCountAgainSoonAfterALongNetworkPartition(int cutOff) {
         try (InMemoryCluster cluster = TestCluster.builder(4).seed(cutOff).inMemory()) {
-            List<Candidacy> all = cluster.nodes().stream().map(node -> node.p2p().leaders().campaign("rollup")).toList();
+            List<Candidacy> all = cluster.nodes().stream()
+                    .map(node -> node.p2p().leaders().campaign("rollup"))
+                    .toList();
             cluster.advance(SETTLE);
             cluster.partition(cluster.nodes().subList(0, cutOff));
             cluster.advance(Duration.ofMinutes(13));
             assertThat(all).filteredOn(of -> of.leadership().isPresent()).hasSize(2);
 
             cluster.heal();
-            cluster.await(() -> cluster.nodes().stream().allMatch(node -> node.p2p().roster().count(MemberStatus.ALIVE) == 4), Duration.ofMinutes(2));
+            cluster.await(
+                    () -> cluster.nodes().stream()
+                            .allMatch(node -> node.p2p().roster().count(MemberStatus.ALIVE) == 4),
+                    Duration.ofMinutes(2));
             cluster.advance(Duration.ofSeconds(2));
 
             assertThat(all).filteredOn(of -> of.leadership().isPresent()).hasSize(1);
-            assertThat(cluster.nodes()).allSatisfy(node -> assertThat(node.p2p().leaders().elections().get(0).candidates()).hasSize(4));
+            assertThat(cluster.nodes())
+                    .allSatisfy(node -> assertThat(
+                                    node.p2p().leaders().elections().get(0).candidates())
+                            .hasSize(4));
         }
     }
 
@@ -81,8 +89,14 @@ class DepartedMemberTests {
 
     @Test
     void fullTrustStoreTakesNewPodsAndKeepsThePinsOfMembersAndOperators() {
-        AuthConfig auth = AuthConfig.builder().cookie(Cookie.of(TestCluster.COOKIE)).maxPins(4).build();
-        try (InMemoryCluster cluster = TestCluster.builder(3).seed(1).configure((node, index) -> node.auth(auth)).inMemory()) {
+        AuthConfig auth = AuthConfig.builder()
+                .cookie(Cookie.of(TestCluster.COOKIE))
+                .maxPins(4)
+                .build();
+        try (InMemoryCluster cluster = TestCluster.builder(3)
+                .seed(1)
+                .configure((node, index) -> node.auth(auth))
+                .inMemory()) {
             cluster.advance(SETTLE);
             TrustStore trust = cluster.node(0).p2p().trustStore();
             Pin placed = trust.find(cluster.node(2).name()).orElseThrow();
@@ -93,7 +107,9 @@ class DepartedMemberTests {
                 TestNode pod = cluster.add();
                 cluster.advance(SETTLE);
 
-                assertThat(trust.pins()).extracting(Pin::node).contains(placed.node(), cluster.node(1).name(), pod.name());
+                assertThat(trust.pins())
+                        .extracting(Pin::node)
+                        .contains(placed.node(), cluster.node(1).name(), pod.name());
             }
         }
     }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.barrel.p2p.BarrelP2p;
-import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.claim.Fence;
+import io.barrel.p2p.internal.client.lock.Lease;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Recurrence;
@@ -61,13 +61,21 @@ public final class Rollouts implements AutoCloseable {
     /** Starts the replicas; the one that stays has that data directory. */
     public Rollouts(Path directory) {
         this.directory = directory;
-        cluster = TestCluster.builder(3).seed(1).configure((node, index) -> {
-            if (index == 0) { node.dataDir(directory); }
-        }).inMemory();
+        cluster = TestCluster.builder(3)
+                .seed(1)
+                .configure((node, index) -> {
+                    if (index == 0) {
+                        node.dataDir(directory);
+                    }
+                })
+                .inMemory();
         cluster.nodes().forEach(node -> deploy(node.p2p()));
         cluster.advance(REPLACEMENT);
         for (int i = 0; i < 100; i++) {
-            map(cluster.node(0)).put("setting-" + i, "x".repeat(100)).toCompletableFuture().join();
+            map(cluster.node(0))
+                    .put("setting-" + i, "x".repeat(100))
+                    .toCompletableFuture()
+                    .join();
         }
     }
 
@@ -76,11 +84,13 @@ public final class Rollouts implements AutoCloseable {
             node.reminders().handle("topic-" + i, occurrence -> reminded++);
         }
         node.schedules().schedule("report", Recurrence.every(Duration.ofHours(1)), occurrence -> jobRuns++);
-        node.shards().join("orders", ShardOptions.DEFAULT, new ShardListener() {
+        node.shards().join("orders", ShardOptions.builder().partitions(16).build(), new ShardListener() {
             @Override
             public void acquired(int partition, Fence fence) {
                 Fence last = fences.put(partition, fence);
-                if (last != null && last.compareTo(fence) >= 0) { staleFences.add(fence); }
+                if (last != null && last.compareTo(fence) >= 0) {
+                    staleFences.add(fence);
+                }
             }
 
             @Override
@@ -106,11 +116,16 @@ public final class Rollouts implements AutoCloseable {
         for (int i = 0; i < PODS; i++) {
             replace(i);
         }
-        Round round = new Round((THREADS.getCurrentThreadCpuTime() - cpu) / PODS, (THREADS.getCurrentThreadAllocatedBytes() - allocated) / PODS,
-                (sent() - sent) / PODS, (sent - beforeRest) / REST.toMinutes());
+        Round round = new Round(
+                (THREADS.getCurrentThreadCpuTime() - cpu) / PODS,
+                (THREADS.getCurrentThreadAllocatedBytes() - allocated) / PODS,
+                (sent() - sent) / PODS,
+                (sent - beforeRest) / REST.toMinutes());
         cluster.advance(end.minus(cluster.now()));
         assertThat(reminded).as("reminders fired").isEqualTo(replaced);
-        assertThat(jobRuns).as("runs of the job").isGreaterThanOrEqualTo((int) cluster.now().toHours() - 1);
+        assertThat(jobRuns)
+                .as("runs of the job")
+                .isGreaterThanOrEqualTo((int) cluster.now().toHours() - 1);
         assertThat(fences).isNotEmpty();
         assertThat(staleFences).isEmpty();
         return round;
@@ -137,9 +152,17 @@ public final class Rollouts implements AutoCloseable {
     private void serve(TestNode pod, int index) {
         String name = "day-" + cluster.now().toDays();
         assertThat(map(pod).get("replaced").orElse("0")).isEqualTo(String.valueOf(replaced));
-        map(pod).put("replaced", String.valueOf(replaced + 1)).toCompletableFuture().join();
-        map(pod).put(name, "session", Duration.ofMinutes(1)).toCompletableFuture().join();
-        pod.p2p().reminders().schedule("topic-" + index % TOPICS, name, Reminder.in(Duration.ofSeconds(15))).toCompletableFuture().join();
+        map(pod).put("replaced", String.valueOf(replaced + 1))
+                .toCompletableFuture()
+                .join();
+        map(pod).put(name, "session", Duration.ofMinutes(1))
+                .toCompletableFuture()
+                .join();
+        pod.p2p()
+                .reminders()
+                .schedule("topic-" + index % TOPICS, name, Reminder.in(Duration.ofSeconds(15)))
+                .toCompletableFuture()
+                .join();
         Lease lock = pod.p2p().locks().acquire(name, REPLACEMENT, Duration.ZERO, null);
         assertThat(lock.granted().join()).isEqualTo(Lease.Result.DONE);
         assertThat(lock.release().join()).isEqualTo(Lease.Result.DONE);
@@ -159,7 +182,10 @@ public final class Rollouts implements AutoCloseable {
     /** The bytes in the files and the stored entries of the replica that stays. */
     public long disk() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum() + cluster.node(0).p2p().store().bytes();
+            return files.filter(Files::isRegularFile)
+                            .mapToLong(file -> file.toFile().length())
+                            .sum()
+                    + cluster.node(0).p2p().store().bytes();
         }
     }
 

@@ -1,9 +1,9 @@
 package io.barrel.p2p.test.evidence;
 
-import java.util.List;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.knowm.xchart.BitmapEncoder;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.XYChartBuilder;
@@ -14,9 +14,11 @@ final class Plot {
 
     private final XYChart chart;
 
-    Plot(String title, String x, String y) { this(title, x, y, 900, 540); }
+    Plot(String title, String x, String y) {
+        this(title, x, y, 900, 540);
+    }
 
-Plot(String title, String x, String y, int width, int height) {
+    Plot(String title, String x, String y, int width, int height) {
         chart = new XYChartBuilder()
                 .width(width)
                 .height(height)
@@ -38,16 +40,20 @@ Plot(String title, String x, String y, int width, int height) {
         return this;
     }
 
-    Plot withoutMarkers() { chart.getStyler().setMarkerSize(0); return this; }
+    Plot withoutMarkers() {
+        chart.getStyler().setMarkerSize(0);
+        return this;
+    }
 
-void write(Path file) throws IOException {
+    void write(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         BitmapEncoder.saveBitmap(chart, file.toString(), BitmapEncoder.BitmapFormat.PNG);
     }
 
-/** Writes plots as the panels of one picture, row by row. */
-static void write(List<Plot> panels, int columns, Path file) throws IOException {
-List<XYChart> charts = panels.stream().map(panel -> panel.chart).toList();
-BitmapEncoder.saveBitmap(List.copyOf(charts), panels.size() / columns, columns, file.toString(), BitmapEncoder.BitmapFormat.PNG);
-}
+    /** Writes plots as the panels of one picture, row by row. */
+    static void write(List<Plot> panels, int columns, Path file) throws IOException {
+        List<XYChart> charts = panels.stream().map(panel -> panel.chart).toList();
+        BitmapEncoder.saveBitmap(
+                List.copyOf(charts), panels.size() / columns, columns, file.toString(), BitmapEncoder.BitmapFormat.PNG);
+    }
 }

@@ -23,7 +23,8 @@ class ReplacementEvidenceTests {
     private static final int YEAR = Integer.getInteger("evidence.replacements.year", 365);
 
     private static final List<Measure> WORK = List.of(
-            new Measure("One replacement: processor time", "ms", of -> of.round().cpuNanos() / 1e6),
+            new Measure(
+                    "One replacement: processor time", "ms", of -> of.round().cpuNanos() / 1e6),
             new Measure("One replacement: allocated", "MB", of -> of.round().allocated() / 1e6),
             new Measure("One replacement: sent", "kB", of -> of.round().sent() / 1e3),
             new Measure("Traffic at rest", "kB per minute", of -> of.round().sentAtRest() / 1e3));
@@ -32,7 +33,15 @@ class ReplacementEvidenceTests {
             new Measure("Live heap of the JVM", "MB", of -> of.heap() / 1e6),
             new Measure("Disk of the replica that stays", "kB", of -> of.disk() / 1e3));
 
-    private final Table table = new Table("run", "replaced", "cpu_ms", "allocated_bytes", "sent_bytes", "rest_bytes_per_minute", "heap_bytes", "disk_bytes");
+    private final Table table = new Table(
+            "run",
+            "replaced",
+            "cpu_ms",
+            "allocated_bytes",
+            "sent_bytes",
+            "rest_bytes_per_minute",
+            "heap_bytes",
+            "disk_bytes");
     private final SoftAssertions softly = new SoftAssertions();
 
     private record Sample(Round round, long heap, long disk) {}
@@ -45,7 +54,9 @@ class ReplacementEvidenceTests {
 
         /** The mean between two shares of a run. */
         double mean(List<Sample> samples, double from, double to) {
-            return Arrays.stream(of(samples), (int) (from * samples.size()), (int) Math.ceil(to * samples.size())).average().orElseThrow();
+            return Arrays.stream(of(samples), (int) (from * samples.size()), (int) Math.ceil(to * samples.size()))
+                    .average()
+                    .orElseThrow();
         }
     }
 
@@ -76,16 +87,26 @@ class ReplacementEvidenceTests {
                 Round round = rollouts.round(period);
                 Sample sample = new Sample(round, rollouts.heap(), rollouts.disk());
                 samples.add(sample);
-                table.add(name, i * Rollouts.PODS, round.cpuNanos() / 1e6, round.allocated(), round.sent(), round.sentAtRest(), sample.heap(), sample.disk());
+                table.add(
+                        name,
+                        i * Rollouts.PODS,
+                        round.cpuNanos() / 1e6,
+                        round.allocated(),
+                        round.sent(),
+                        round.sentAtRest(),
+                        sample.heap(),
+                        sample.disk());
             }
         }
         for (Measure measure : WORK) {
             softly.assertThat(measure.mean(samples, 0.9, 1) / measure.of(samples)[1])
-                    .as("%s, %s: the last tenth against the second round", name, measure.title()).isLessThanOrEqualTo(1.2);
+                    .as("%s, %s: the last tenth against the second round", name, measure.title())
+                    .isLessThanOrEqualTo(1.2);
         }
         for (Measure measure : SPACE) {
             softly.assertThat(measure.mean(samples, 0.75, 1) / measure.mean(samples, 0.5, 0.75))
-                    .as("%s, %s: the last quarter against the third", name, measure.title()).isLessThanOrEqualTo(1.1);
+                    .as("%s, %s: the last quarter against the third", name, measure.title())
+                    .isLessThanOrEqualTo(1.1);
         }
         return samples;
     }
@@ -94,10 +115,13 @@ class ReplacementEvidenceTests {
         return new Plot(measure.title(), "pods replaced", measure.unit(), 600, 320)
                 .line("ten a day for a year", replaced(year), measure.of(year))
                 .line("all in one day", replaced(day), measure.of(day))
-                .withoutMarkers().from(0);
+                .withoutMarkers()
+                .from(0);
     }
 
     private static double[] replaced(List<Sample> samples) {
-        return IntStream.rangeClosed(1, samples.size()).mapToDouble(round -> round * Rollouts.PODS).toArray();
+        return IntStream.rangeClosed(1, samples.size())
+                .mapToDouble(round -> round * Rollouts.PODS)
+                .toArray();
     }
 }

@@ -9,13 +9,20 @@ import java.util.function.Consumer;
 
 /**
  * Decides which entries an {@link OwnedState} accepts and which it removes. It removes entries of earlier incarnations,
- * entries of members that the roster has forgotten, and old tombstones.
+ * entries of members that have been gone for some minutes, and old tombstones.
  */
 final class OwnedPolicy implements ReplicaPolicy {
+
+    /** How long the entries of a member that left are kept: its hand-overs must reach every node. */
+    static final long LEFT_MILLIS = 120_000;
+
+    /** The same for a dead member, so that its entries count at once after a short network partition. */
+    private static final long DEAD_MILLIS = 600_000;
 
     private final StatePorts ports;
     private final HybridClock clock;
     private final long retentionMillis;
+    private final long maxSkewMillis;
     private final Incarnations incarnations;
     private final MemoizedFunction<ReplicaEntry, OwnedEntry> decoded;
     private final Consumer<OwnedEntry> validator;
@@ -35,6 +42,7 @@ final class OwnedPolicy implements ReplicaPolicy {
         this.ports = ports;
         this.clock = ports.clock();
         this.retentionMillis = ReplicaPolicy.activeMillis(config);
+        this.maxSkewMillis = config.maxClockSkew().toMillis();
         this.incarnations = incarnations;
         this.decoded = decoded;
         this.validator = validator;
@@ -79,6 +87,14 @@ final class OwnedPolicy implements ReplicaPolicy {
         if (owned.value() == null && longAgo) {
             return true;
         }
-        return incarnations.hasEnded(owned.owner(), owned.incarnation());
+        return isAbandoned(owned, now) || incarnations.hasEnded(owned.owner(), owned.incarnation());
+    }
+
+    /** A claim stays until every clock has passed its terms, so a node that never sees it still makes greater fencing tokens. */
+    private boolean isAbandoned(OwnedEntry entry, long now) {
+        MemberLiveness owner = incarnations.liveness(entry.owner());
+        return owner != null
+                && owner.goneSince() < now - (owner.left() ? LEFT_MILLIS : DEAD_MILLIS)
+                && HybridClock.millis(entry.timestamp()) < now - 2 * maxSkewMillis;
     }
 }

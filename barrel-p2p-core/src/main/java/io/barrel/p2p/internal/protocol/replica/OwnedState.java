@@ -176,8 +176,11 @@ public abstract class OwnedState implements ReplicatedState {
             List.copyOf(localEntries.values()).forEach(this::republish);
         } else if (input instanceof StateInput.KeepTombstones) {
             // A member that comes back writes its entries again.
-        } else if (input instanceof StateInput.MemberChanged
-                || input instanceof StateInput.Notified
+        } else if (input instanceof StateInput.MemberChanged changed) {
+            if (mayHaveReturned(changed.node())) {
+                replica.syncSoon(ports.self());
+            }
+        } else if (input instanceof StateInput.Notified
                 || input instanceof StateInput.WakeUp
                 || input instanceof StateInput.Leaving) {
             // The subclass handles them below.
@@ -186,6 +189,15 @@ public abstract class OwnedState implements ReplicatedState {
         }
         onInput(input);
         broadcasts.flush();
+    }
+
+    /** Whether a member is alive, and old enough that this node may have dropped its entries while it was gone. */
+    private boolean mayHaveReturned(NodeId node) {
+        MemberLiveness member = liveness(node);
+        return member != null
+                && member.present()
+                && !member.suspected()
+                && ports.clock().aheadMillis(member.incarnation()) < -OwnedPolicy.LEFT_MILLIS;
     }
 
     private void republish(OwnedEntry entry) {
@@ -239,6 +251,9 @@ public abstract class OwnedState implements ReplicatedState {
         }
         OwnedEntry entry = decoded.apply(held);
         onChanged(entry, after == null);
+        if (after == null && entry.value() == null) {
+            localEntries.remove(entry.name(), entry);
+        }
         if (after != null && entry.owner().equals(ports.self()) && !entry.equals(localEntries.get(entry.name()))) {
             refute(entry);
         }

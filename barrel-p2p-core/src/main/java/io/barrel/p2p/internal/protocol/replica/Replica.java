@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
+import io.barrel.p2p.wire.NodeId;
 import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -140,6 +141,11 @@ public final class Replica {
         } else {
             throw new UnhandledCaseException(input);
         }
+    }
+
+    /** Syncs with all neighbours of this node within a second, once for any number of calls. */
+    void syncSoon(NodeId self) {
+        antiEntropy.propagateSoon(self);
     }
 
     private Durable durable() {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason how the accuser noticed that
  * @param version of its software; null if it is not known
  * @param portClosed whether the accuser found its port closed; of a dead member: whether enough accusers did
+ * @param prunes whether it drops the entries of departed members before their retention ends; releases up to 1538250 do not
  */
 record MemberEntry(
         NodeId node,
@@ -36,7 +37,8 @@ record MemberEntry(
         @Nullable NodeId accuser,
         @Nullable SuspicionReason reason,
         @Nullable String version,
-        boolean portClosed) {
+        boolean portClosed,
+        boolean prunes) {
 
     static final long MAX_REFUTATION = (1L << 32) - 1;
 
@@ -44,7 +46,7 @@ record MemberEntry(
         metadata = Map.copyOf(metadata);
     }
 
-    /** A member whose port is not known to be closed. */
+    /** A member of this release whose port is not known to be closed. */
     MemberEntry(
             NodeId node,
             long incarnation,
@@ -56,7 +58,7 @@ record MemberEntry(
             @Nullable NodeId accuser,
             @Nullable SuspicionReason reason,
             @Nullable String version) {
-        this(node, incarnation, refutation, status, address, metadata, since, accuser, reason, version, false);
+        this(node, incarnation, refutation, status, address, metadata, since, accuser, reason, version, false, true);
     }
 
     /** The same member, incarnation and refutation with another status. */
@@ -72,12 +74,24 @@ record MemberEntry(
                 by,
                 newReason,
                 version,
-                portClosed && by != null);
+                portClosed && by != null,
+                prunes);
     }
 
     MemberEntry withPortClosed(boolean closed) {
         return new MemberEntry(
-                node, incarnation, refutation, status, address, metadata, since, accuser, reason, version, closed);
+                node,
+                incarnation,
+                refutation,
+                status,
+                address,
+                metadata,
+                since,
+                accuser,
+                reason,
+                version,
+                closed,
+                prunes);
     }
 
     /** A copy with another time. */

@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy.Refusal;
+import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
@@ -57,6 +58,9 @@ final class MemberStore {
     }
 
     void handle(ReplicaInput input, long now) {
+        if (input instanceof ReplicaInput.TimerFired fired && fired.timer() instanceof ReplicaTimer.Sweep) {
+            policy.beforeSweep(context.view());
+        }
         replica.handle(input, now);
     }
 

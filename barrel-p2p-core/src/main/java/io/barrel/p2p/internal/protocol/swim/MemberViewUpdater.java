@@ -88,7 +88,7 @@ final class MemberViewUpdater {
         return override != null && RosterCodec.status(override) == status;
     }
 
-    /** Adds a member without an event. */
+    /** Adds a present member without an event. */
     void install(NodeId node, ReplicaEntry entry) {
         nodes.add(node);
         view.update(node, entry);
@@ -142,24 +142,30 @@ final class MemberViewUpdater {
         ReplicaEntry before = view.get(node);
         if (held == null) {
             overrides.remove(node);
-            if (before != null) {
-                nodes.remove(node);
-            }
             view.update(node, null);
             if (before != null && RosterCodec.status(before) == MemberStatus.DEAD) {
                 outputs.accept(new RosterOutput.Forget(node));
             }
         } else {
-            if (before == null) {
-                nodes.add(node);
-            }
             ReplicaEntry entry = overrides.getOrDefault(node, held);
             view.update(node, entry);
             if (!node.equals(self)) {
-                publishChange(before, RosterCodec.decode(entry));
+                MemberEntry shown = RosterCodec.decode(entry);
+                view.noteRelease(shown);
+                publishChange(before, shown);
             }
         }
+        boolean present = isPresent(view.get(node));
+        if (present && !isPresent(before)) {
+            nodes.add(node);
+        } else if (!present && isPresent(before)) {
+            nodes.remove(node);
+        }
         keepTombstones();
+    }
+
+    private static boolean isPresent(@Nullable ReplicaEntry entry) {
+        return entry != null && RosterCodec.status(entry).isPresent();
     }
 
     private void publishChange(@Nullable ReplicaEntry before, MemberEntry now) {

@@ -55,7 +55,8 @@ public final class RosterCodec {
                         .setPort(member.address().port()))
                 .setSince(member.since())
                 .setReason(reason(member.reason()))
-                .setPortClosed(member.portClosed());
+                .setPortClosed(member.portClosed())
+                .setPrunes(member.prunes());
         // Sorted, because equal members must have equal bytes.
         member.metadata().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -126,7 +127,8 @@ public final class RosterCodec {
                 accuser,
                 accused ? reason(value.getReason()) : null,
                 value.getVersion().isEmpty() ? null : value.getVersion(),
-                accused && value.getPortClosed());
+                accused && value.getPortClosed(),
+                value.getPrunes());
     }
 
     private static RosterProto.MemberValue parse(ByteString bytes) {

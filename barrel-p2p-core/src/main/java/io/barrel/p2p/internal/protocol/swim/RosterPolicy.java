@@ -18,11 +18,22 @@ final class RosterPolicy implements ReplicaPolicy {
     /** Max members. */
     static final int MAX_MEMBERS = 65_536;
 
+    /** So many members that left stay for the whole retention. Each newcomer copies them. */
+    static final int KEPT_LEFT = 32;
+
+    /** So many dead members stay: they may be alive behind a network partition, in the largest cluster that was simulated. */
+    static final int KEPT_DEAD = 10_000;
+
+    /** How long any departed member stays, beyond the skew of clocks: twenty default periods of anti-entropy. */
+    private static final long MIN_RETENTION_MILLIS = 600_000;
+
     private final LongSupplier wallMillis;
     private final long maxSkewMillis;
     private final long retentionMillis;
     private final Function<ReplicaEntry, @Nullable ReplicaEntry> lookup;
     private final BooleanSupplier hasCapacity;
+    private long leftHorizon;
+    private long deadHorizon;
 
     /**
      * A policy.
@@ -95,7 +106,22 @@ final class RosterPolicy implements ReplicaPolicy {
 
     @Override
     public boolean isExpired(ReplicaEntry entry) {
-        return mayExpire(entry) && isOld(RosterCodec.decode(entry));
+        if (!mayExpire(entry)) {
+            return false;
+        }
+        MemberEntry member = RosterCodec.decode(entry);
+        ReplicaEntry known = lookup.apply(entry);
+        // News of a departure counts even if it is late: the member would stay alive otherwise.
+        boolean isNews = known != null && !known.equals(entry);
+        return isOld(member)
+                || (!isNews && member.since() < (member.status() == MemberStatus.LEFT ? leftHorizon : deadHorizon));
+    }
+
+    /** Lets all but the latest departed members expire. Nodes with the same entries choose the same. */
+    void beforeSweep(RosterView view) {
+        long latest = view.allPrune() ? wallMillis.getAsLong() - MIN_RETENTION_MILLIS - 2 * maxSkewMillis : 0;
+        leftHorizon = Math.min(latest, view.nthLatest(MemberStatus.LEFT, KEPT_LEFT));
+        deadHorizon = Math.min(latest, view.nthLatest(MemberStatus.DEAD, KEPT_DEAD));
     }
 
     /** Whether an entry is older than the retention of dead members. */

@@ -13,9 +13,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -37,6 +39,9 @@ final class RosterView implements Roster {
 
     private final Map<MemberStatus, AtomicInteger> counts = new EnumMap<>(MemberStatus.class);
     private final Deque<Suspicion> history = new ArrayDeque<>();
+
+    /** The present members that do not prune. They would send what this node has dropped again and again. On the loop. */
+    private final Set<NodeId> notPruning = new HashSet<>();
 
     /** Weak, because a member takes several times as much memory decoded, and few are read often. */
     private volatile WeakReference<Decoded> decoded = NOTHING;
@@ -67,7 +72,7 @@ final class RosterView implements Roster {
         return members.get(node);
     }
 
-    /** The liveness in the version of a member's entry; null if there is none. Only a dead one is decoded: this is called often. */
+    /** The liveness in the version of a member's entry; null if there is none. Only a departed one is decoded: this is called often. */
     @Nullable
     MemberLiveness liveness(NodeId node) {
         ReplicaEntry entry = members.get(node);
@@ -75,17 +80,44 @@ final class RosterView implements Roster {
             return null;
         }
         MemberStatus status = RosterCodec.status(entry);
+        MemberEntry gone = status.isPresent() ? null : RosterCodec.decode(entry);
         return new MemberLiveness(
                 RosterCodec.incarnation(entry),
                 status.isPresent(),
                 status == MemberStatus.SUSPECT,
                 status == MemberStatus.LEFT,
-                status == MemberStatus.DEAD && RosterCodec.decode(entry).portClosed());
+                gone != null && gone.portClosed(),
+                gone != null && allPrune() ? gone.since() : Long.MAX_VALUE);
+    }
+
+    boolean allPrune() {
+        return notPruning.isEmpty();
+    }
+
+    /** Notes the release of a member, after {@link #update}. */
+    void noteRelease(MemberEntry shown) {
+        if (shown.status().isPresent() && !shown.prunes()) {
+            notPruning.add(shown.node());
+        }
+    }
+
+    /** Since when the n-th latest member with a status has had it; 0 if there are fewer. */
+    long nthLatest(MemberStatus status, int n) {
+        if (count(status) < n) {
+            return 0;
+        }
+        long[] times = members.values().stream()
+                .filter(entry -> RosterCodec.status(entry) == status)
+                .mapToLong(entry -> RosterCodec.decode(entry).since())
+                .sorted()
+                .toArray();
+        return times[times.length - n];
     }
 
     /** Updates a member; null to remove it. */
     void update(NodeId node, @Nullable ReplicaEntry shown) {
         ReplicaEntry before = shown == null ? members.remove(node) : members.put(node, shown);
+        notPruning.remove(node);
         decoded = NOTHING;
         if (before != null) {
             counter(RosterCodec.status(before)).decrementAndGet();

@@ -26,6 +26,9 @@ final class ClaimGroup {
     private final Scope localScope;
     private final Map<NodeId, ClaimEntry> claims = new TreeMap<>();
 
+    /** Claims of departed members whose seats have later holders. No review reads them, unless their member returns. */
+    private final Map<NodeId, ClaimEntry> superseded = new HashMap<>();
+
     /** Of all claims, those of the nodes that share the name with this one, even if they are gone. */
     private final Map<NodeId, ClaimEntry> shared = new TreeMap<>();
 
@@ -55,6 +58,7 @@ final class ClaimGroup {
 
     /** Takes the latest claim of a participant. One that it made with another scope, before a restart, is replaced. */
     void put(OwnedEntry entry, Claim claim, ScopedParticipant party) {
+        reconsider(entry.owner());
         ClaimEntry other = claims.get(entry.owner());
         if (other == null || isSameSubject(other, entry) || other.entry().incarnation() <= entry.incarnation()) {
             claims.put(entry.owner(), new ClaimEntry(entry, claim, party));
@@ -63,12 +67,21 @@ final class ClaimGroup {
 
     /** A participant has withdrawn its claim. */
     void remove(OwnedEntry entry) {
+        reconsider(entry.owner());
         ClaimEntry other = claims.get(entry.owner());
         if (other != null && isSameSubject(other, entry)) {
             claims.remove(entry.owner());
             if (other.party().earlierRelease() && localScope.name().isPresent()) {
                 withdrawn.put(entry.owner(), other);
             }
+        }
+    }
+
+    /** Has the next review read the claim of a member, even if it was superseded. */
+    void reconsider(NodeId member) {
+        ClaimEntry of = superseded.remove(member);
+        if (of != null) {
+            claims.put(member, of);
         }
     }
 
@@ -136,6 +149,28 @@ final class ClaimGroup {
                 holders, participants, Candidates.of(this), sharing(isLive, scopes), vacancies.update(holders, now));
     }
 
+    /** Leaves the claims of departed members out of later reviews, if they no longer decide who gets a seat. */
+    void setAsideSuperseded(Predicate<NodeId> isGone) {
+        for (ClaimEntry of : List.copyOf(claims.values())) {
+            NodeId node = of.entry().owner();
+            if (!present.containsKey(node) && isSuperseded(of.claim()) && isGone.test(node)) {
+                superseded.put(node, of);
+                claims.remove(node);
+            }
+        }
+    }
+
+    private boolean isSuperseded(Claim claim) {
+        return claim.held().entrySet().stream().allMatch(held -> hasLaterHolder(held.getKey(), held.getValue()))
+                && claim.handOvers().stream()
+                        .allMatch(to -> to.seats().stream().allMatch(seat -> hasLaterHolder(seat, to.term())));
+    }
+
+    private boolean hasLaterHolder(int seat, long term) {
+        Fence holder = seat < holders.length ? holders[seat] : null;
+        return holder != null && holder.term() > term;
+    }
+
     /** The claim of a former incarnation does not matter here: the node may have been upgraded since. */
     private NameSharing sharing(Predicate<OwnedEntry> isLive, Set<Scope> scopes) {
         if (localScope.equals(Scope.NONE)) {
@@ -189,7 +224,7 @@ final class ClaimGroup {
     }
 
     boolean isEmpty() {
-        return claims.isEmpty();
+        return claims.isEmpty() && superseded.isEmpty();
     }
 
     /** The nodes to which the last holders handed their seats, even if those holders are gone. */
@@ -200,6 +235,7 @@ final class ClaimGroup {
     private void findSuccessors() {
         successors.clear();
         Map<Integer, Long> terms = new HashMap<>();
+        shared.values().forEach(of -> of.claim().held().forEach((seat, term) -> terms.merge(seat, term, Math::max)));
         for (ClaimEntry of : shared.values()) {
             for (HandOver handOver : of.claim().handOvers()) {
                 if (claims.containsKey(handOver.successor()) && !shared.containsKey(handOver.successor())) {
@@ -207,21 +243,13 @@ final class ClaimGroup {
                     continue;
                 }
                 for (int seat : handOver.seats()) {
-                    if (handOver.term() >= terms.getOrDefault(seat, lastTerm(seat))) {
+                    if (handOver.term() >= terms.getOrDefault(seat, 0L)) {
                         terms.put(seat, handOver.term());
                         successors.put(seat, handOver.successor());
                     }
                 }
             }
         }
-    }
-
-    /** The greatest known term of a seat, including terms of nodes that are gone. */
-    private long lastTerm(int seat) {
-        return shared.values().stream()
-                .mapToLong(of -> of.claim().held().getOrDefault(seat, 0L))
-                .max()
-                .orElse(0);
     }
 
     @Override

@@ -44,6 +44,12 @@ final class ClaimLiveness {
         return liveness != null && liveness.present() && isCurrent(entry, liveness);
     }
 
+    /** Whether a member is dead, has left, or is unknown. */
+    boolean isGone(NodeId node) {
+        MemberLiveness liveness = roster.apply(node);
+        return liveness == null || !liveness.present();
+    }
+
     private boolean isCurrent(OwnedEntry entry, MemberLiveness liveness) {
         return belongsToIncarnation.test(entry, liveness.incarnation()) || entry.incarnation() > liveness.incarnation();
     }

@@ -303,7 +303,11 @@ public final class ClaimReplica extends OwnedState {
     }
 
     private void reviewGroupsOf(NodeId node) {
-        byNode.getOrDefault(node, Set.of()).forEach(subject -> changed.add(GroupScopes.group(subject)));
+        for (String subject : byNode.getOrDefault(node, Set.of())) {
+            String name = GroupScopes.group(subject);
+            group(name).reconsider(node);
+            changed.add(name);
+        }
     }
 
     /** Reviews the groups that have changed or are due, until no further change follows. */
@@ -320,6 +324,7 @@ public final class ClaimReplica extends OwnedState {
             ClaimGroup group = group(name);
             GroupView before = group.view();
             group.review(entry -> liveness.isValid(entry, now()), liveness::isLive, now());
+            group.setAsideSuperseded(liveness::isGone);
             view.put(name, group.view());
             events.of(name, before, group.view()).forEach(this::emit);
             if (!before.sharing().equals(group.view().sharing())) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class OwnedStateTests {
@@ -26,6 +27,8 @@ class OwnedStateTests {
     private static final ByteString VALUE = ByteString.copyFromUtf8("value");
 
     private final List<ProtocolOutput> outputs = new ArrayList<>();
+    private long wall = WALL;
+    private @Nullable ByteString value = VALUE;
     private final Part state = new Part();
 
     /** A command to write entries. */
@@ -49,8 +52,8 @@ class OwnedStateTests {
                     new StatePorts(
                             SELF,
                             INCARNATION,
-                            new HybridClock(() -> WALL, Duration.ofMinutes(1)),
-                            () -> WALL,
+                            new HybridClock(() -> wall, Duration.ofMinutes(1)),
+                            () -> wall,
                             () -> false,
                             node -> new MemberLiveness(INCARNATION, true, false),
                             new SplittableRandom(1),
@@ -62,7 +65,7 @@ class OwnedStateTests {
 
         @Override
         protected CommandResult apply(StateCommand command) {
-            ((Write) command).subjects().forEach(subject -> publish(subject, VALUE));
+            ((Write) command).subjects().forEach(subject -> publish(subject, value));
             return CommandResult.DONE;
         }
 
@@ -117,5 +120,18 @@ class OwnedStateTests {
 
         state.handle(new StateInput.IncarnationChanged(INCARNATION + 1, false), 0);
         assertThat(broadcast()).hasSize(subjects.size()).allMatch(entry -> entry.incarnation() == INCARNATION + 1);
+    }
+
+    @Test
+    void expiredTombstoneOfThisNodeIsForgotten() {
+        value = null;
+        state.handle(new StateInput.Execute(new Write(List.of("lock"))), 0);
+        assertThat(broadcast()).hasSize(1);
+        wall += Duration.ofHours(2).toMillis();
+        state.handle(new ReplicaInput.TimerFired(new ReplicaTimer.Sweep()), 0);
+
+        state.handle(new StateInput.IncarnationChanged(INCARNATION + 1, false), 0);
+
+        assertThat(broadcast()).isEmpty();
     }
 }

@@ -23,7 +23,7 @@ public final class MemoryNetwork {
     private final Map<PeerAddress, MemoryTransport> bound = new HashMap<>();
     private final Set<HostPair> cuts = new HashSet<>();
     private double loss;
-private long bytesSent;
+    private long bytesSent;
     private boolean icmp;
     private boolean cutsReject;
     private long minLatency = MIN_LATENCY;
@@ -42,8 +42,10 @@ private long bytesSent;
         return time;
     }
 
-/** How many bytes all nodes have sent, including those that are gone. */
-public long bytesSent() { return bytesSent; }
+    /** How many bytes all nodes have sent, including those that are gone. */
+    public long bytesSent() {
+        return bytesSent;
+    }
 
     /** A host with that address. */
     public MemoryHost host(PeerAddress address) {
@@ -118,8 +120,9 @@ public long bytesSent() { return bytesSent; }
      * Sends a packet, as a task for the loop of a transport. It is lost if another transport is bound there when it
      * arrives.
      */
-    void send(MemoryTransport from, MemoryTransport to, int bytes, Runnable packet) { bytesSent += bytes;
-boolean passes = !cuts.contains(new HostPair(from.boundAddress(), to.boundAddress()));
+    void send(MemoryTransport from, MemoryTransport to, int bytes, Runnable packet) {
+        bytesSent += bytes;
+        boolean passes = !cuts.contains(new HostPair(from.boundAddress(), to.boundAddress()));
         // The random number is drawn in any case, so that a cut does not change what happens elsewhere.
         boolean lost = random.nextDouble() < loss;
         long latency = minLatency + random.nextLong(maxLatency - minLatency + 1);

@@ -1,0 +1,78 @@
+package io.barrel.p2p.internal.protocol.swim;
+
+import static io.barrel.p2p.internal.protocol.swim.RosterNet.EPOCH;
+import static io.barrel.p2p.internal.protocol.swim.RosterNet.node;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.internal.protocol.swim.RosterNet.Node;
+import io.barrel.p2p.roster.MemberStatus;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A hundred members have just left. */
+class RosterPruningTests extends RosterFixture {
+
+    RosterPruningTests() {
+        for (int i = 0; i < 100; i++) {
+            self.deliver(node("pod" + i), RosterNet.left("pod" + i, INCARNATION, 0, EPOCH + i));
+        }
+    }
+
+    private int leftAfter(int minutes) {
+        net.run(Duration.ofMinutes(minutes));
+        return self.roster.view().count(MemberStatus.LEFT);
+    }
+
+    @Test
+    void onlyTheLatestStayAndANewcomerAgrees() {
+        assertThat(leftAfter(10)).isEqualTo(100);
+        assertThat(leftAfter(5)).isEqualTo(RosterPolicy.KEPT_LEFT);
+        Node newcomer = net.start("newcomer");
+        net.link(self, newcomer);
+        self.deliver(node("pod0"), RosterNet.left("pod0", INCARNATION, 0, EPOCH));
+
+        assertThat(leftAfter(0)).isEqualTo(RosterPolicy.KEPT_LEFT);
+        assertThat(leftAfter(5)).isEqualTo(RosterPolicy.KEPT_LEFT);
+        assertThat(newcomer.status(node("pod99"))).isEqualTo(MemberStatus.LEFT);
+        assertThat(newcomer.roster.digest()).isEqualTo(self.roster.digest());
+    }
+
+    @Test
+    void lateNewsOfALeaveCounts() {
+        know();
+        net.run(Duration.ofMinutes(15));
+
+        self.deliver(X, RosterNet.left("x", INCARNATION, 0, EPOCH));
+
+        assertThat(self.status(X)).isEqualTo(MemberStatus.LEFT);
+    }
+
+    @Test
+    void nothingIsPrunedWhileAMemberOfAnEarlierReleaseIsPresent() {
+        MemberEntry earlier = new MemberEntry(
+                X,
+                INCARNATION,
+                0,
+                MemberStatus.ALIVE,
+                RosterNet.address("x"),
+                Map.of(),
+                EPOCH,
+                null,
+                null,
+                null,
+                false,
+                false);
+        self.deliver(X, earlier);
+        assertThat(leftAfter(15)).isEqualTo(100);
+        assertThat(requireNonNull(self.roster.liveness(node("pod99"))).goneSince())
+                .isEqualTo(Long.MAX_VALUE);
+
+        self.deliver(X, earlier.with(MemberStatus.LEFT, EPOCH + net.now, null, null));
+
+        assertThat(leftAfter(2)).isEqualTo(RosterPolicy.KEPT_LEFT);
+        assertThat(requireNonNull(self.roster.liveness(node("pod99"))).goneSince())
+                .isEqualTo(EPOCH + 99);
+    }
+}
