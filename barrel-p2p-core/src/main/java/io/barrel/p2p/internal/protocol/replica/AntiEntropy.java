@@ -180,7 +180,7 @@ final class AntiEntropy {
             return;
         }
         ReplicaMessage next = round.session.next(entry -> {
-            boolean inDoubt = listener.isInDoubt(entry);
+            boolean inDoubt = listener.isInDoubt(entry, peerSummary);
             if (inDoubt) {
                 round.inDoubt.add(entry);
             }
@@ -232,7 +232,8 @@ final class AntiEntropy {
         if (message instanceof Compare compare) {
             send(from, new SyncResponder(diff(withArchive)).respond(compare), withArchive);
         } else if (message instanceof Fetch fetch) {
-            Predicate<ReplicaEntry> withheld = entry -> listener.isInDoubt(entry) || isUnwanted(entry, peerSummary);
+            Predicate<ReplicaEntry> withheld =
+                    entry -> listener.isInDoubt(entry, peerSummary) || isUnwanted(entry, peerSummary);
             send(from, new SyncResponder(diff(withArchive)).respond(fetch, withheld), withArchive);
         } else if (message instanceof Push push) {
             merge(from, push.entries());

@@ -22,14 +22,14 @@ enum CopyStatus {
     /** Each event has the state that it leads to, and then the states that it leads from. It leaves the others alone. */
     enum Event {
         /** Only the shared store may have more. */
-        NEEDS_STORE(LOADING, COPYING),
+        NEEDS_STORE(LOADING, COPYING, SYNCHRONIZED),
         /** Nobody has more, or nobody has answered in time. */
         CAUGHT_UP(SYNCHRONIZED, COPYING, LOADING, BEHIND, PAUSED, STALLED),
         /** It has lost its last neighbour, got a first one, or discarded entries. */
         FELL_BEHIND(BEHIND, SYNCHRONIZED),
         /** Only the wall clock shows a pause, so it may just have been set. */
         CLOCK_STEPPED(PAUSED, SYNCHRONIZED, BEHIND),
-        /** The monotonic clock shows a pause. */
+        /** The monotonic clock shows a pause, or it was longer than tombstones are kept. */
         RESUMED(STALLED, SYNCHRONIZED, BEHIND, PAUSED),
         /** There is no node that could be ahead of it. */
         NOBODY_AHEAD(SYNCHRONIZED, BEHIND, PAUSED, STALLED),

@@ -85,10 +85,23 @@ final class DurableEntryTable extends EntryTable {
     /** If a later entry has won, that one is written: the caller waits for it in place of its own. */
     @Override
     void onPut(ByteString key) {
-        ReplicaEntry held = digests == null ? null : tree.get(key);
-        if (held != null) {
+        ReplicaEntry held = tree.get(key);
+        if (held != null && isValue(held)) {
+            history.onWritten();
+        }
+        if (held != null && digests != null) {
             outputs.accept(new SyncOutput.OfSharedStore(new SharedStoreOutput.Write(row(held))));
         }
+    }
+
+    /** Whether an entry is one that may be set aside: neither a removal nor a job. */
+    boolean isValue(ReplicaEntry entry) {
+        return !rules.isRemoval(entry) && rules.changedAt(entry) != 0;
+    }
+
+    /** Drops no tombstone by its age for that long. */
+    void holdTombstones(long millis) {
+        tombstones.hold(millis);
     }
 
     int tombstones() {

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Collection;
 import java.util.function.Consumer;
@@ -74,11 +75,14 @@ final class LineageTracker {
         }
     }
 
-    boolean isInDoubt(ReplicaEntry entry) {
+    /** A peer that is no neighbour shows it only for the sync session with that peer. */
+    private boolean isStale(@Nullable ReplicaSummary peer) {
+        return isStale() || (peer != null && history.isStaleRelativeTo(peer));
+    }
+
+    boolean isInDoubt(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
         DurableRules rules = table.rules();
-        return isStale()
-                && !rules.isRemoval(entry)
-                && history.isInDoubt(rules.changedAt(entry), rules.writer(entry).equals(ports.self()));
+        return isStale(peer) && !rules.isRemoval(entry) && history.isInDoubt(rules.changedAt(entry), isOwn(entry));
     }
 
     /** This copy was stale, and has copied another afresh: sets aside what that one lacks. Returns how many entries. */
@@ -86,14 +90,36 @@ final class LineageTracker {
         int dropped = table.setAside(inDoubt);
         setAside += dropped;
         history.raiseHorizon(other.horizon());
+        reportUnconfirmed();
+        history.onSyncCompleted();
         return dropped;
+    }
+
+    private void reportUnconfirmed() {
+        int[] kept = new int[1];
+        table.tree.walk(HashPrefix.ROOT, ByteString.EMPTY, entry -> {
+            long changedAt = table.rules().changedAt(entry);
+            if (table.isValue(entry)
+                    && history.isInDoubt(changedAt, false)
+                    && !history.isInDoubt(changedAt, isOwn(entry))) {
+                kept[0]++;
+            }
+            return true;
+        });
+        if (kept[0] > 0) {
+            outputs.accept(new SyncOutput.Report(new SyncNotice.KeptUnconfirmed(kept[0])));
+        }
+    }
+
+    private boolean isOwn(ReplicaEntry entry) {
+        return table.rules().writer(entry).equals(ports.self());
     }
 
     /** A sync session is complete. Returns whether this copy now has all that the peer had. */
     boolean onSyncCompleted(SyncRound round) {
         ReplicaSummary peer = round.peerSummary;
         int dropped = 0;
-        if (isStale()) {
+        if (isStale(peer)) {
             if (peer == null || !round.withArchive || !history.isStaleRelativeTo(peer)) {
                 return false;
             }
@@ -102,9 +128,12 @@ final class LineageTracker {
         } else if (!round.inDoubt.isEmpty()) {
             return false;
         }
-        history.onSyncCompleted();
         if (peer == null || peer.isSynchronized()) {
             history.onConfirmed(round.startedWall);
+        }
+        if (peer == null || peer.isSynchronized()) {
+            // Any other peer may have missed the same removals.
+            history.onSyncCompleted();
         }
         // The peer may have older versions of what was set aside, which the next sync session brings.
         return dropped == 0;

@@ -25,6 +25,10 @@ final class NeighbourSyncTable {
         /** When that sync session began, in milliseconds of the monotonic clock. */
         long syncStartedAt;
 
+        boolean hasCapacity() {
+            return state == null || !state.full();
+        }
+
         /** A node of release e3651f1 sends no summary, and counts as synchronized. */
         int distance() {
             return state == null ? 0 : state.distance();
@@ -37,6 +41,14 @@ final class NeighbourSyncTable {
 
     List<NodeId> names() {
         return List.copyOf(all.keySet());
+    }
+
+    /** Those that have not reported a lack of capacity. */
+    List<NodeId> withCapacity() {
+        return all.entrySet().stream()
+                .filter(of -> of.getValue().hasCapacity())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     void add(NodeId node) {

@@ -71,6 +71,7 @@ final class Reconciler {
         @Nullable
         Reconciliation reconciliation;
 
+        boolean outdated;
         Deque<List<Integer>> pages = new ArrayDeque<>();
 
         /** Not null while it is being written. */
@@ -110,6 +111,14 @@ final class Reconciler {
         schedule(0, now);
     }
 
+    /** As {@link #require}, after a pause: what a reconciliation in progress has read is out of date. */
+    void restart(long now) {
+        if (attempt != null) {
+            attempt.outdated = true;
+        }
+        require(now);
+    }
+
     void handle(SharedStoreInput input, long now) {
         if (input instanceof SharedStoreInput.Check check) {
             checkRequestedAt = now;
@@ -117,6 +126,8 @@ final class Reconciler {
         } else if (input instanceof SharedStoreInput.Reconcile reconcile) {
             requestId = reconcile.id();
             require(now);
+        } else if (input instanceof SharedStoreInput.Written written) {
+            table.history().onConfirmed(written.wallMillis());
         } else {
             onResult(input, Objects.requireNonNull(attempt, "a result has a request"), now);
         }
@@ -149,7 +160,7 @@ final class Reconciler {
     }
 
     private void onResult(SharedStoreInput result, Attempt of, long now) {
-        if (result instanceof SharedStoreInput.Failed || lineages.isStale()) {
+        if (result instanceof SharedStoreInput.Failed || of.outdated || lineages.isStale()) {
             retry(now);
         } else if (result instanceof SharedStoreInput.HeadRead read) {
             of.reconciliation = new Reconciliation(table, config, ports, read.head());

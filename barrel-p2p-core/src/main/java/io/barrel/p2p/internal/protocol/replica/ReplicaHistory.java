@@ -29,11 +29,14 @@ final class ReplicaHistory {
     private long horizon;
     private long ranUntil;
 
-    /** When the first downtime since the last sync session began; 0 if there was none. */
+    /** When the first downtime or pause since the last sync session with a synchronized peer began; 0 if there was none. */
     private long downSince;
 
     /** A synchronized peer got all that this copy had at that time. */
     private long confirmedAt;
+
+    /** When this node last wrote a value since its start. */
+    private long writtenAt = Long.MIN_VALUE;
 
     private boolean started;
     private boolean onDisk;
@@ -87,8 +90,13 @@ final class ReplicaHistory {
     /** The disk has been read: the time since the last record is a downtime. */
     void onStarted() {
         started = true;
+        onDowntime(ranUntil);
+    }
+
+    /** The node did not run from that time until now. */
+    void onDowntime(long since) {
         if (lineage != 0 && downSince == 0) {
-            downSince = Math.max(ranUntil, horizon);
+            downSince = Math.max(since, horizon);
         }
         save();
     }
@@ -98,7 +106,7 @@ final class ReplicaHistory {
      * it has run for as long as it keeps tombstones, and keeps everything; so of two copies at most one is stale.
      */
     boolean isStaleRelativeTo(ReplicaSummary peer) {
-        return peer.isSynchronized()
+        return !peer.full()
                 && downSince != 0
                 && peer.lineage() == lineage
                 && horizon <= downSince
@@ -119,9 +127,30 @@ final class ReplicaHistory {
         }
     }
 
-    /** A synchronized peer has all that this copy had at that time. */
+    boolean hasDowntime() {
+        return downSince != 0;
+    }
+
+    /** This node has written a value. No earlier confirmation covers it, even if the clock was set back. */
+    void onWritten() {
+        writtenAt = wallMillis.getAsLong();
+        if (writtenAt < confirmedAt) {
+            confirmedAt = writtenAt;
+            save();
+        }
+    }
+
+    boolean hasUnconfirmedWrites() {
+        return writtenAt >= confirmedAt;
+    }
+
+    /** A synchronized peer or the shared store has all that this node had written by that time. */
     void onConfirmed(long at) {
+        boolean isNews = hasUnconfirmedWrites();
         confirmedAt = at;
+        if (isNews) {
+            save();
+        }
     }
 
     /** This copy has all that a peer has. Of two lineages the older one continues. */

@@ -17,6 +17,9 @@ public sealed interface SharedStoreInput {
      */
     record Reconcile(long id) implements SharedStoreInput {}
 
+    /** The result of {@link SharedStoreOutput.AwaitWrites}, with its time. */
+    record Written(long wallMillis) implements SharedStoreInput {}
+
     /** The result of {@link SharedStoreOutput.ReadHead}. */
     record HeadRead(SharedStore.Head head) implements SharedStoreInput {}
 

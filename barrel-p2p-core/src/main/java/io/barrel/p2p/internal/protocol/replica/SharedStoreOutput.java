@@ -8,6 +8,9 @@ public sealed interface SharedStoreOutput {
     /** This node has changed a key: write its row, and retry until that succeeds. It has no result. */
     record Write(SharedRow row) implements SharedStoreOutput {}
 
+    /** Answer with {@link SharedStoreInput.Written} when each {@link Write} until now has succeeded; not after a failure. */
+    record AwaitWrites(long wallMillis) implements SharedStoreOutput {}
+
     /** Call {@link SharedStore#head}. */
     record ReadHead() implements SharedStoreOutput {}
 

@@ -35,8 +35,8 @@ interface SyncListener {
         return false;
     }
 
-    /** Whether an entry may have been removed while this node was down, so that no peer gets it. */
-    default boolean isInDoubt(ReplicaEntry entry) {
+    /** Whether an entry may have been removed while this node was down, so that the peer does not get it. */
+    default boolean isInDoubt(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
         return false;
     }
 

@@ -43,6 +43,9 @@ public sealed interface SyncNotice {
      */
     record TimedOut(long millis, int entries, int offered) implements SyncNotice {}
 
+    /** It was stale, and has kept that many of its own last writes, because it may have had their only copy. */
+    record KeptUnconfirmed(int entries) implements SyncNotice {}
+
     /**
      * It has met a copy of another lineage, and both are more than an hour old.
      *

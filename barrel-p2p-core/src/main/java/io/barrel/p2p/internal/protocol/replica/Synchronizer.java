@@ -7,6 +7,7 @@ import io.barrel.p2p.internal.protocol.replica.CopyStatus.Event;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
+import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     /** After a pause this long, other nodes may have marked this one dead. */
     private static final long PAUSE_MILLIS = 3_000;
+
+    /** A node that keeps writing has its writes confirmed this often. A stale copy brings unconfirmed ones back. */
+    private static final long CONFIRM_MILLIS = 2_000;
 
     /** Nodes that start together find each other in this time. */
     private static final long SETTLE_MILLIS = 1_000;
@@ -71,6 +75,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private final RandomGenerator random;
     private final Effects<ReplicaEnvelope, ReplicaTimer, ReplicaOutput> effects;
     private final NeighbourSyncTable neighbours = new NeighbourSyncTable();
+    private final long retentionMillis;
     private final SyncView view;
 
     /** Null if the node has no shared store. */
@@ -98,6 +103,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     private long neighbourAt;
     private long tryContactsAt;
     private long contactsTriedAt;
+    private long confirmAt = Long.MIN_VALUE;
     private long resumedAt;
     private long responseTimeout = INITIAL_TIMEOUT_MILLIS;
 
@@ -119,6 +125,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         this.pauses = ports.pauses().watch(PAUSE_MILLIS);
         this.random = random;
         this.effects = effects;
+        this.retentionMillis = config.tombstoneRetention().toMillis();
         this.view = new SyncView(ports.memory());
         this.reconciler = ports.reconcileMillis() == 0
                 ? null
@@ -145,10 +152,28 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void advanceTime(long when) {
         now = when;
         PauseDetector.Pause pause = pauses.poll();
-        if (pause != null) {
-            transition(pause.monotonicMillis() >= PAUSE_MILLIS ? Event.RESUMED : Event.CLOCK_STEPPED);
-            resumedAt = now;
-            fallBehind();
+        if (pause != null && history.isStarted()) {
+            onPause(pause);
+        }
+        if (state.isAfterPause()) {
+            // Peers that were paused too may still lack them.
+            table.holdTombstones(POLL_MILLIS);
+        }
+    }
+
+    private void onPause(PauseDetector.Pause pause) {
+        boolean beyondRetention = pause.millis() >= retentionMillis;
+        history.onDowntime(pause.since());
+        transition(beyondRetention || pause.monotonicMillis() >= PAUSE_MILLIS ? Event.RESUMED : Event.CLOCK_STEPPED);
+        resumedAt = now;
+        fallBehind();
+        if (beyondRetention && reconciler != null) {
+            reconciler.restart(now);
+            if (state == CopyStatus.SYNCHRONIZED) {
+                // It has no peer, so only the shared store can show that other nodes have run meanwhile.
+                loadingEpoch = epoch;
+                transition(Event.NEEDS_STORE);
+            }
         }
     }
 
@@ -232,6 +257,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void tick() {
         period = 0;
         history.checkpoint();
+        if (needsConfirmation() && now >= confirmAt) {
+            requestConfirmation();
+        }
         if (isFull() && table.isWithinLimit()) {
             transition(Event.CAPACITY_FREED);
             restart();
@@ -249,6 +277,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             becomeSynchronized();
         } else if (!search.isRefused()
                 && !neighbours.isAnySynchronized()
+                && !lineages.isStale()
                 && now - progressAt >= ports.arrivalTimeoutMillis()) {
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, table.countedEntries(), offered);
             becomeSynchronized();
@@ -262,6 +291,26 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 tryContactsAt = now + CONTACT_RETRY_MILLIS;
                 effects.emit(new SyncOutput.TryContacts());
             }
+        }
+    }
+
+    /** Whether the history has writes or a downtime on record that a neighbour or the shared store can settle. */
+    private boolean needsConfirmation() {
+        return isSynchronized()
+                && !left
+                && (neighbours.isEmpty()
+                        ? reconciler != null && history.hasUnconfirmedWrites()
+                        : history.hasDowntime() || history.hasUnconfirmedWrites());
+    }
+
+    private void requestConfirmation() {
+        confirmAt = now + CONFIRM_MILLIS;
+        List<NodeId> peers = neighbours.withCapacity();
+        if (!peers.isEmpty()) {
+            antiEntropy.startOrEnqueue(peers.get(random.nextInt(peers.size())), now);
+        } else if (reconciler != null) {
+            effects.emit(new SyncOutput.OfSharedStore(
+                    new SharedStoreOutput.AwaitWrites(ports.wallMillis().getAsLong())));
         }
     }
 
@@ -321,6 +370,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
             next = 0;
         } else if (!isSynchronized() && !left) {
             next = isFull() ? SLOW_POLL_MILLIS : POLL_MILLIS;
+        } else if (needsConfirmation()) {
+            next = SLOW_POLL_MILLIS;
         } else {
             next = history.isOnDisk() ? IDLE_MILLIS : 0;
         }
@@ -433,8 +484,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     }
 
     @Override
-    public boolean isInDoubt(ReplicaEntry entry) {
-        return lineages.isInDoubt(entry);
+    public boolean isInDoubt(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
+        return lineages.isInDoubt(entry, peer);
     }
 
     @Override

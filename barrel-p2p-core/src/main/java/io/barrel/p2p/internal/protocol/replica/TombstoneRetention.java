@@ -125,7 +125,7 @@ final class TombstoneRetention {
         }
     }
 
-    private void hold(long millis) {
+    void hold(long millis) {
         heldUntil = Math.max(heldUntil, wallMillis.getAsLong() + Math.min(millis, retentionMillis));
     }
 

@@ -46,6 +46,15 @@ final class SyncLog {
                             + (missed ? " " + SyncNotice.DroppedEarly.FIX : ""));
         } else if (notice instanceof SyncNotice.TimedOut timedOut) {
             onTimedOut(DurableStates.noun(stateName), timedOut);
+        } else if (notice instanceof SyncNotice.KeptUnconfirmed kept) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .log(
+                            "This node was away for longer than its cluster keeps tombstones. It keeps the last {} entries of"
+                                    + " {} that it wrote before, because no other node had confirmed them. Any that were"
+                                    + " removed meanwhile are back: remove them again",
+                            kept.entries(),
+                            DurableStates.noun(stateName));
         } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
             log.atWarn()
                     .addKeyValue("node", self)

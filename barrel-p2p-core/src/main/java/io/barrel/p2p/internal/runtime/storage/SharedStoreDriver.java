@@ -128,11 +128,15 @@ public final class SharedStoreDriver {
     }
 
     /** Applies an output of a state. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the writer reports its failures, and the state asks again
     public void apply(String stateName, SharedStoreOutput output) {
         if (output instanceof SharedStoreOutput.Write write) {
             if (!writer.enqueue(stateName, write.row())) {
                 onOverflow(stateName);
             }
+        } else if (output instanceof SharedStoreOutput.AwaitWrites request) {
+            SharedStoreInput written = new SharedStoreInput.Written(request.wallMillis());
+            stored(stateName).thenRun(() -> requests.post(() -> feed(stateName, written)));
         } else if (output instanceof SharedStoreOutput.ReadHead) {
             restores.start();
             call(stateName, store -> {

@@ -86,6 +86,7 @@ class HorizonTests {
         assertThat(List.of(nodes.get(0), back))
                 .allSatisfy(node -> assertThat(keys(node)).containsOnly("stays", "unconfirmed"));
         assertThat(setAside(back)).containsExactly("removed");
+        assertThat(back.outputs).containsOnlyOnce(new SyncOutput.Report(new SyncNotice.KeptUnconfirmed(1)));
         assertThat(back.isSynchronized()).isTrue();
         assertThat(nodes.get(0).setAside).isEmpty();
     }
@@ -103,6 +104,18 @@ class HorizonTests {
 
         assertThat(keys(nodes.get(0))).containsOnly("stays", "unconfirmed", "written alone");
         assertThat(setAside(back)).containsExactly("removed");
+    }
+
+    @Test
+    void staleCopyGivesNothingToAPeerThatIsNoNeighbour() {
+        List<Node> nodes = removalDuringADowntime();
+        net.run(LONG);
+        Node back = net.startApart("away", nodes.get(1).disk, 0);
+        nodes.get(0).handle(new ReplicaInput.SyncWith(back.id));
+        back.handle(new ReplicaInput.SyncWith(nodes.get(0).id));
+        net.run(WHILE);
+
+        assertThat(keys(nodes.get(0))).containsOnly("stays", "unconfirmed");
     }
 
     @Test
