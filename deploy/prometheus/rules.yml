@@ -236,5 +236,5 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has set entries aside"
-          description: "It was down for longer than its peers keep tombstones, and has set aside the entries that they lack."
+          description: "It was down for longer than its peers keep tombstones, or the data of another cluster has replaced them."
           runbook: docs/how-to/monitoring.md#barrelp2pentriessetaside

@@ -529,7 +529,7 @@ tests:
           - exp_labels: { severity: warning, job: p2p, instance: a }
             exp_annotations:
               summary: "a has set entries aside"
-              description: "It was down for longer than its peers keep tombstones, and has set aside the entries that they lack."
+              description: "It was down for longer than its peers keep tombstones, or the data of another cluster has replaced them."
               runbook: docs/how-to/monitoring.md#barrelp2pentriessetaside
       - eval_time: 100m
         alertname: BarrelP2pEntriesSetAside

@@ -149,7 +149,10 @@ public final class SyncStatus {
         return maxBytes;
     }
 
-    /** How many entries the node has moved to a file of their own since its last start, because it copied afresh. */
+    /**
+     * How many entries the node has moved to files of their own since its last start, because it copied afresh or because a
+     * merge with another cluster replaced them.
+     */
     public long setAside() {
         return setAside;
     }

@@ -90,6 +90,8 @@ final class SimDisk {
                             network.input(node, answer);
                         }
                     })));
+        } else if (of.output() instanceof SyncOutput.SaveReplaced) {
+            // A later change has ended the value, so its file excuses no loss.
         } else if (of.output() instanceof SyncOutput.Report) {
             // It is for the log.
         } else {

@@ -104,7 +104,7 @@ public final class SynchronizationClient implements Synchronization, Capability 
         gauge("replica.memory.max", "Heap limit for maps, reminders and jobs", SyncStatus::maxBytes)
                 .baseUnit("bytes")
                 .register(registry);
-        gauge("replica.set.aside", "Stale entries moved to a file since startup", SyncStatus::setAside)
+        gauge("replica.set.aside", "Entries moved to a file since startup", SyncStatus::setAside)
                 .register(registry);
     }
 

@@ -28,6 +28,7 @@ final class DurableEntryTable extends EntryTable {
     private final DurableRules rules;
     private final MemoryBudget memory;
     private final ReplicaHistory history;
+    private final LineageMerge lineageMerge;
     private final TombstoneRetention tombstones;
 
     /** Null if the node has no shared store. */
@@ -61,12 +62,17 @@ final class DurableEntryTable extends EntryTable {
         this.rules = rules;
         this.memory = ports.memory();
         this.history = new ReplicaHistory(ports.wallMillis(), outputs);
+        this.lineageMerge = new LineageMerge(this, ports.wallMillis());
         this.tombstones = new TombstoneRetention(config, rules, ports);
         this.digests = ports.reconcileMillis() == 0 ? null : new BucketDigests();
     }
 
     ReplicaHistory history() {
         return history;
+    }
+
+    LineageMerge lineageMerge() {
+        return lineageMerge;
     }
 
     DurableRules rules() {
@@ -155,6 +161,7 @@ final class DurableEntryTable extends EntryTable {
             refuse(from, entry, ReplicaPolicy.Refusal.FULL);
             return false;
         }
+        lineageMerge.beforeMerge(before, entry);
         replace(before, entry);
         return true;
     }

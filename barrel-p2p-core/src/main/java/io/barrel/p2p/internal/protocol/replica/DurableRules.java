@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.protocol.replica;
 
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,11 @@ public interface DurableRules {
 
     /** About how many bytes of heap the owner of the replica needs for an entry that is not archived. */
     int overhead(ReplicaEntry entry);
+
+    /** Whether nothing is lost when a later entry takes the place of a value. */
+    default boolean continues(ReplicaEntry value, ReplicaEntry later) {
+        return Objects.equals(value.value(), later.value());
+    }
 
     /** Whether a removal ends the older entries of many keys. */
     default boolean isClear(ReplicaEntry removal) {

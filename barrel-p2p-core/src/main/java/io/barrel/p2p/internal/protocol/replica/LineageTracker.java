@@ -20,6 +20,9 @@ final class LineageTracker {
     /** The peer that has dropped removals which this copy may have missed; null if none is known. */
     private @Nullable NodeId staleRelativeTo;
 
+    /** The last lineage that a peer has reported; 0 if none has. */
+    private long lastSeen;
+
     private long reported;
     private long setAside;
 
@@ -37,7 +40,24 @@ final class LineageTracker {
 
     /** How many entries were set aside. */
     long setAside() {
-        return setAside;
+        return setAside + table.lineageMerge().saved();
+    }
+
+    /**
+     * A peer has sent its summary, and its entries may follow. A copy without a lineage can be where two others meet.
+     *
+     * @param isNew whether that peer is not known to have been linked until now
+     */
+    void detectMerge(ReplicaSummary peer, boolean isNew) {
+        LineageMerge merge = table.lineageMerge();
+        merge.onMet(peer.metAt());
+        if (peer.lineage() != 0) {
+            long known = history.lineage() == 0 ? lastSeen : history.lineage();
+            if (known != 0 && known != peer.lineage() && (isNew || merge.metAt() == 0)) {
+                merge.onMet(ports.wallMillis().getAsLong());
+            }
+            lastSeen = peer.lineage();
+        }
     }
 
     /** A neighbour has sent its summary. */
@@ -56,9 +76,8 @@ final class LineageTracker {
     /** Whether another copy is of another cluster. True only once for two lineages. */
     boolean isNewlyForeign(ReplicaSummary state) {
         long lineage = history.lineage();
-        boolean foreign = lineage != 0 && state.lineage() != 0 && state.lineage() != lineage;
         long younger = Math.max(history.lineageSince(), state.lineageSince());
-        if (foreign
+        if (history.isForeign(state)
                 && (lineage ^ state.lineage()) != reported
                 && ports.wallMillis().getAsLong() - younger > OLD_MILLIS
                 && (table.tree.size() > 0 || state.entries() > 0)) {

@@ -4,6 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The latest summary and sync progress of each neighbour, for one durable replica. On the loop. */
@@ -48,6 +49,13 @@ final class NeighbourSyncTable {
         return all.entrySet().stream()
                 .filter(of -> of.getValue().hasCapacity())
                 .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    List<ReplicaSummary> summaries() {
+        return all.values().stream()
+                .map(neighbour -> neighbour.state)
+                .filter(Objects::nonNull)
                 .toList();
     }
 

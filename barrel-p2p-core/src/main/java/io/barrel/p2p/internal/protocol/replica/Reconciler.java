@@ -48,6 +48,7 @@ final class Reconciler {
     /** Whether the next reconciliation must be made by this node. */
     private boolean required;
 
+    private boolean hasReconciled;
     private long requestId;
 
     /** When it was last told to check; {@link #NEVER} if not since the last reconciliation began. */
@@ -166,7 +167,7 @@ final class Reconciler {
             of.reconciliation = new Reconciliation(table, config, ports, read.head());
             StoreCheckpoint recent = of.reconciliation.checkpointWithin(of.maxAgeMillis, ports.isAlive());
             if (recent == null) {
-                reportIfForeign(of.reconciliation.lastCheckpoint());
+                checkLineage(of.reconciliation.lastCheckpoint());
                 request(new SharedStoreOutput.ReadDigests());
             } else {
                 end(of, recent, now);
@@ -183,8 +184,16 @@ final class Reconciler {
         }
     }
 
-    private void reportIfForeign(@Nullable StoreCheckpoint last) {
-        if (last != null && lineages.isNewlyForeign(last.copy())) {
+    /** Nodes that begin together on an empty store may begin two lineages, which is no merge. */
+    private void checkLineage(@Nullable StoreCheckpoint last) {
+        if (last == null || !table.history().isForeign(last.copy())) {
+            return;
+        }
+        boolean bothAreOld = lineages.isNewlyForeign(last.copy());
+        if (bothAreOld || !hasReconciled) {
+            table.lineageMerge().onMet(ports.wallMillis().getAsLong());
+        }
+        if (bothAreOld) {
             request(new SharedStoreOutput.ForeignLineage(last.copy().entries()));
         }
     }
@@ -221,6 +230,7 @@ final class Reconciler {
 
     private void end(Attempt of, StoreCheckpoint checkpoint, long now) {
         attempt = null;
+        hasReconciled = true;
         retryMillis = MIN_RETRY_MILLIS;
         schedule(ports.reconcileMillis() + random.nextLong(ports.reconcileMillis() / 10 + 1), now);
         request(of.reconciliation().result(of.requestId, checkpoint));

@@ -40,6 +40,8 @@ final class Reconciliation {
     /** Whether this copy has missed removals that the store has dropped. */
     private final boolean copyIsStale;
 
+    private final boolean storeIsForeign;
+
     /** Rows that clear a map and are older than the horizon. They are deleted last, when they have ended all they can. */
     private final List<SharedRow> droppedClears = new ArrayList<>();
 
@@ -64,6 +66,7 @@ final class Reconciliation {
                 && checkpoint.copy().lineage() == history.lineage()
                 && checkpoint.at() < history.horizon()
                 && Math.max(startedAt, startedWall) - checkpoint.at() > ReplicaPolicy.activeMillis(config);
+        this.storeIsForeign = checkpoint != null && history.isForeign(checkpoint.copy());
         this.copyIsStale = checkpoint != null && history.isStaleRelativeTo(checkpoint.copy());
     }
 
@@ -150,7 +153,11 @@ final class Reconciliation {
             return clockSkewMillis != 0 || hasOverflowed() || !repair.setAside().add(row);
         }
         long refused = table.overflows();
-        imported += table.merge(self, entry) ? 1 : 0;
+        if (table.merge(self, entry)) {
+            imported++;
+        } else if (storeIsForeign) {
+            table.lineageMerge().onRowSuperseded(entry);
+        }
         if (table.overflows() != refused) {
             return true;
         }

@@ -97,7 +97,9 @@ public final class ReplicaCodec {
                 .setDistance(state.distance())
                 .setFull(state.full())
                 .setEntries(state.entries())
-                .setWithArchive(state.withArchive());
+                .setWithArchive(state.withArchive())
+                .setProposal(state.proposal())
+                .setMetAt(state.metAt());
     }
 
     private static ReplicaProto.Compare.Builder encode(Compare compare) {
@@ -212,7 +214,9 @@ public final class ReplicaCodec {
                 from.getDistance(),
                 from.getFull(),
                 from.getEntries(),
-                from.getWithArchive());
+                from.getWithArchive(),
+                from.getProposal(),
+                from.getMetAt());
     }
 
     private static Receipt receipt(ReplicaProto.Flushed from) {

@@ -29,6 +29,9 @@ final class ReplicaHistory {
     private long horizon;
     private long ranUntil;
 
+    /** The lineage that this copy would begin; 0 if none is drawn. Nodes that start together agree on the least. */
+    private long proposal;
+
     /** When the first downtime or pause since the last sync session with a synchronized peer began; 0 if there was none. */
     private long downSince;
 
@@ -165,10 +168,33 @@ final class ReplicaHistory {
         }
     }
 
+    boolean isForeign(ReplicaSummary other) {
+        return lineage != 0 && other.lineage() != 0 && other.lineage() != lineage;
+    }
+
+    /** The lineage that this copy would begin; 0 if it has one. */
+    long proposal(RandomGenerator random) {
+        if (lineage == 0 && proposal == 0) {
+            proposal = random.nextLong() | 1;
+        }
+        return lineage == 0 ? proposal : 0;
+    }
+
+    void onProposal(long other) {
+        if (other != 0 && (proposal == 0 || other < proposal)) {
+            proposal = other;
+        }
+    }
+
+    /** This copy may lack entries of the nodes that know its proposal, so it must not share their lineage. */
+    void withdrawProposal() {
+        proposal = 0;
+    }
+
     /** This copy is synchronized. Begins a lineage if it has not inherited one. */
     void startLineage(RandomGenerator random) {
         if (lineage == 0) {
-            lineage = random.nextLong() | 1;
+            lineage = proposal(random);
             lineageSince = wallMillis.getAsLong();
             save();
         }

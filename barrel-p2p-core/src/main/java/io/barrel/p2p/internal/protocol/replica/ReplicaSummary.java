@@ -11,9 +11,19 @@ package io.barrel.p2p.internal.protocol.replica;
  * @param full whether it has no capacity for more entries, and wants removals only
  * @param entries how many entries it holds, tombstones included
  * @param withArchive whether the sync session includes {@linkplain ReplicaEntry#isArchived archived} entries
+ * @param proposal without a lineage: the one that it would begin; otherwise 0
+ * @param metAt when two lineages met that are still merging; 0 if none are
  */
 public record ReplicaSummary(
-        long lineage, long lineageSince, long horizon, int distance, boolean full, int entries, boolean withArchive) {
+        long lineage,
+        long lineageSince,
+        long horizon,
+        int distance,
+        boolean full,
+        int entries,
+        boolean withArchive,
+        long proposal,
+        long metAt) {
 
     /** The distance of a node that expects no entries from anywhere. More hops than an overlay of 1,000 nodes has. */
     public static final int FAR = 8;
@@ -22,8 +32,21 @@ public record ReplicaSummary(
     public ReplicaSummary {
         lineageSince = ReplicaFrame.sanitizeTime(lineageSince);
         horizon = ReplicaFrame.sanitizeTime(horizon);
+        metAt = ReplicaFrame.sanitizeTime(metAt);
         distance = distance < 0 || distance > FAR ? FAR : distance;
         entries = Math.max(0, entries);
+    }
+
+    /** A summary without a proposal or a merge. */
+    public ReplicaSummary(
+            long lineage,
+            long lineageSince,
+            long horizon,
+            int distance,
+            boolean full,
+            int entries,
+            boolean withArchive) {
+        this(lineage, lineageSince, horizon, distance, full, entries, withArchive, 0, 0);
     }
 
     /** Whether it has completed its first synchronization, and has refused nothing for lack of capacity. */

@@ -15,6 +15,9 @@ public sealed interface SyncOutput extends ReplicaOutput, StateOutput {
     /** Write entries to a file of their own, before the changes that follow delete them. */
     record SetAside(List<ReplicaEntry> entries) implements SyncOutput {}
 
+    /** The same for a value that a change of another lineage replaces. Such values may share a file. */
+    record SaveReplaced(ReplicaEntry value) implements SyncOutput {}
+
     /** The result of {@link SyncInput.HandOver}. */
     record HandedOver(NodeId peer, ReplicaMessage.Receipt receipt) implements SyncOutput {}
 

@@ -245,6 +245,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         boolean waitsAlone = state.isFilling() && !left && !hasNeighbours();
         search = waitsAlone && result == ContactSearchResult.REFUSED ? Search.REFUSED : Search.TRIED;
         if (waitsAlone && (result == ContactSearchResult.ALONE || result == ContactSearchResult.NO_CONTACT)) {
+            history.withdrawProposal();
             becomeSynchronized();
         }
     }
@@ -280,6 +281,7 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 && !lineages.isStale()
                 && now - progressAt >= ports.arrivalTimeoutMillis()) {
             SyncNotice timedOut = new SyncNotice.TimedOut(now - progressAt, table.countedEntries(), offered);
+            history.withdrawProposal();
             becomeSynchronized();
             effects.emit(new SyncOutput.Report(timedOut));
         } else {
@@ -347,6 +349,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if ((state == CopyStatus.STALLED || (state.isFilling() && history.isStarted() && searched))
                 && !left
                 && areNeighboursExhausted()) {
+            if (history.lineage() == 0) {
+                neighbours.summaries().stream().filter(peer -> !peer.full()).forEach(history::inherit);
+            }
             becomeSynchronized();
         } else if (state == CopyStatus.BEHIND && !neighbours.isEmpty() && neighbours.isNoneSynchronized()) {
             // They have just started, and copy from this node.
@@ -444,11 +449,17 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
                 distance,
                 isFull(),
                 table.tree.size(),
-                withArchive);
+                withArchive,
+                history.proposal(random),
+                table.lineageMerge().metAt());
     }
 
     @Override
     public void onMessage(NodeId peer, @Nullable ReplicaSummary summary) {
+        if (summary != null) {
+            history.onProposal(summary.proposal());
+            lineages.detectMerge(summary, neighbours.stateOf(peer) == null);
+        }
         neighbours.onSummary(peer, summary);
         if (summary != null && neighbours.stateOf(peer) != null) {
             lineages.onSummary(peer, summary);

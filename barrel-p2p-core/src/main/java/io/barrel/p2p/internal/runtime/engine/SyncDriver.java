@@ -250,6 +250,8 @@ final class SyncDriver {
             Objects.requireNonNull(sharedStore).apply(stateName, of.output());
         } else if (output instanceof SyncOutput.SetAside aside) {
             store.setAside(stateName, aside.entries());
+        } else if (output instanceof SyncOutput.SaveReplaced replaced) {
+            store.saveReplaced(stateName, replaced.value());
         } else if (output instanceof SyncOutput.Report report) {
             // At the start, the shared store makes up for silent peers.
             boolean loads =

@@ -16,6 +16,7 @@ import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.store.StoreStatus;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -131,6 +132,26 @@ public final class StoreWriter {
                                 file));
     }
 
+    /** The same for a value that a merge with another cluster replaces. Those of one transaction share a file. */
+    public void saveReplaced(String stateName, ReplicaEntry value) {
+        List<ReplicaEntry> values = commits.pending().replaced.computeIfAbsent(stateName, name -> new ArrayList<>());
+        values.add(value);
+        if (values.size() == 1) {
+            setAside(
+                    stateName,
+                    values,
+                    file -> log.atWarn()
+                            .addKeyValue("filePath", file)
+                            .log(
+                                    "A merge with the data of another cluster has removed or overwritten {} entries of {}. They"
+                                            + " are saved in {}; to restore them, import that file with overwrite. Give each"
+                                            + " environment its own cluster-name and cookie",
+                                    values.size(),
+                                    DurableStates.noun(stateName),
+                                    file));
+        }
+    }
+
     /** The same for another reason; {@code report} gets the file, on the disk's thread. */
     void setAside(String stateName, List<ReplicaEntry> entries, Consumer<Path> report) {
         commits.pending().toSetAside().add(new WriteBatch.SetAsideEntries(stateName, entries, report));
@@ -170,6 +191,8 @@ public final class StoreWriter {
     }
 
     private void write(WriteBatch batch) {
+        // A batch that fails takes changes again, but its files may be written already.
+        batch.replaced.clear();
         if (!commits.isFailing()) {
             deferred.moveTo(batch, batch.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE);
         }

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,10 @@ final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
     private final Map<RowKey, NodeOutput.Persist> changes = new LinkedHashMap<>();
     private final Set<String> stateNames = new HashSet<>();
     private final Deque<SetAsideEntries> toSetAside = new ConcurrentLinkedDeque<>();
+
+    /** By state, the list in {@link #toSetAside} that takes further values which a merge replaces. */
+    final Map<String, List<ReplicaEntry>> replaced = new HashMap<>();
+
     private long bytes;
 
     /** Entries of a replicated state that go to a file of their own, before the changes delete them. */

@@ -81,6 +81,13 @@ final class SchedulePolicy implements ReplicaPolicy, DurableRules {
         return Math.max(declared, from - ReminderTopic.DONE_MILLIS);
     }
 
+    /** A further step of the same revision. */
+    @Override
+    public boolean continues(ReplicaEntry value, ReplicaEntry later) {
+        return !ScheduleCodec.isFirstStep(later)
+                && ReplicaPolicy.timestamp(value.version(), 0) == ReplicaPolicy.timestamp(later.version(), 0);
+    }
+
     @Override
     public NodeId writer(ReplicaEntry entry) {
         return ScheduleCodec.writer(entry);

@@ -37,6 +37,22 @@ final class SyncContributor implements EndpointContributor {
         endpoint.check(() -> node.node().stream().flatMap(this::problems));
         endpoint.check(() -> node.synchronization().status().missedRemovals().stream()
                 .map(cause -> Problem.warning("tombstones_dropped", "sync", null, cause, DroppedEarly.FIX)));
+        endpoint.check(this::setAside);
+    }
+
+    private Stream<Problem> setAside() {
+        long entries = node.synchronization().status().setAside();
+        if (entries == 0
+                || node.backups().files().stream().noneMatch(file -> file.name().startsWith("set-aside-"))) {
+            return Stream.empty();
+        }
+        return Stream.of(Problem.warning(
+                "entries_set_aside",
+                "sync",
+                null,
+                "This node has set " + entries
+                        + " entries aside, after a long downtime or a merge with another cluster.",
+                "Its log names the cause and the set-aside files. Import those that you need, then delete them all."));
     }
 
     private Stream<Problem> problems(NodeInfo info) {

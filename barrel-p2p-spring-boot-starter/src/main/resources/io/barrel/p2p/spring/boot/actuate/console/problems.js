@@ -16,6 +16,7 @@ const TITLES = {
     store_failing: "Store fails",
     database_failing: "Database fails",
     database_routing: "Routed to a tenant",
+    entries_set_aside: "Entries were set aside",
     database_diverged: "Database was restored or replaced",
     database_copied: "Database is a copy",
     database_unverified: "Database of a peer is unknown",
