@@ -336,7 +336,9 @@ class SharedStoreTests {
     void nodeWhoseClockIsFarAheadDeletesNoRow() {
         cluster.acknowledge(map(first).put("a", "1", Duration.ofHours(1)));
 
+        cluster.nodes.stop(first);
         cluster.nodes.clock(first, Duration.ofDays(30));
+        cluster.nodes.restart(first);
         cluster.nodes.advance(BEYOND_RETENTION);
         assertThat(content(first)).isEmpty();
 
@@ -346,7 +348,10 @@ class SharedStoreTests {
     @Test
     void writeReplacesTheRowOfANodeWhoseClockIsAhead() {
         TestNode ahead = cluster.ready(true);
+        cluster.nodes.partition(ahead);
+        cluster.nodes.stop(ahead);
         cluster.nodes.clock(ahead, Duration.ofHours(1));
+        cluster.nodes.restart(ahead);
         cluster.acknowledge(map(ahead).put("a", "from the future"));
 
         put(first, "a");

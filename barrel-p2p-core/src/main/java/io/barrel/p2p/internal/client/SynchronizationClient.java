@@ -2,7 +2,8 @@ package io.barrel.p2p.internal.client;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.io.storage.DurableStates;
-import io.barrel.p2p.internal.protocol.replica.StateGateway;
+import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
 import io.barrel.p2p.store.Synchronization;
@@ -22,7 +23,7 @@ import java.util.function.ToDoubleFunction;
 /** Implements {@link Synchronization} across restarts of the node, and has its meters. Any thread. */
 public final class SynchronizationClient implements Synchronization, Capability {
 
-    private final Supplier<Optional<? extends StateGateway>> running;
+    private final Supplier<Optional<? extends ClaimPort>> running;
     private final NotRunning notRunning;
     private final Clock clock;
     private final FutureAwaiter awaiter;
@@ -38,7 +39,7 @@ public final class SynchronizationClient implements Synchronization, Capability 
 
     /** Creates it for a node, which is empty while it does not run. */
     public SynchronizationClient(
-            Supplier<Optional<? extends StateGateway>> running,
+            Supplier<Optional<? extends ClaimPort>> running,
             NotRunning notRunning,
             Clock clock,
             FutureAwaiter awaiter) {
@@ -51,6 +52,19 @@ public final class SynchronizationClient implements Synchronization, Capability 
     @Override
     public SyncStatus status() {
         return running.get().map(DurableStates::of).map(SyncStatus::new).orElse(SyncStatus.STOPPED);
+    }
+
+    /** What a wrong clock does to this node, in a sentence; empty if nothing. */
+    public Optional<String> clockProblem() {
+        return running.get().flatMap(node -> switch (node.clockStatus()) {
+            case WRONG -> Optional.of("This node refuses writes, because its clock differs from those of its peers.");
+            case CONTRADICTED ->
+                Optional.of("This node's clock has jumped. It keeps its former time, but new peers refuse it.");
+            case RIGHT ->
+                Optional.of(DurableStates.of(node).sum(SyncView::futureDated))
+                        .filter(entries -> entries > 0)
+                        .map(entries -> entries + " stored entries are hidden, because they are dated in the future.");
+        });
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.barrel.p2p.internal.protocol.Effects;
 import io.barrel.p2p.internal.protocol.ProtocolMessage;
 import io.barrel.p2p.internal.protocol.ProtocolOutput;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
-import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.internal.protocol.replica.SyncInput;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -62,7 +62,10 @@ final class HandOverProtocol {
     private final Map<NodeId, Peer> declined = new LinkedHashMap<>();
 
     /** The receipts of the current target, by the name of the state. */
-    private final Map<String, Receipt> receipts = new HashMap<>();
+    private final Map<String, SyncOutput.HandedOver> receipts = new HashMap<>();
+
+    /** How many entries of each map and topic the last member that stays has refused. */
+    private final Map<String, Integer> lacking = new TreeMap<>();
 
     private @Nullable NodeId target;
 
@@ -149,7 +152,7 @@ final class HandOverProtocol {
     /** A dial has failed. */
     void onConnectFailed(NodeId peer, long now) {
         if (dialled.remove(peer) && candidates.remove(peer) != null) {
-            failure = failure == Outcome.REFUSED ? failure : Outcome.UNREACHABLE;
+            failure = failure == Outcome.NOBODY_STAYS ? Outcome.UNREACHABLE : failure;
             proceed(now);
         }
     }
@@ -167,14 +170,15 @@ final class HandOverProtocol {
         if (!active || !peer.equals(target)) {
             return;
         }
-        receipts.put(state, result.receipt());
+        receipts.put(state, result);
         if (receipts.size() < states.durable().size()) {
             return;
         }
         target = null;
         decline(peer);
-        switch (Collections.min(receipts.values())) {
-            case STORED -> end(Outcome.TAKEN, peer);
+        switch (Collections.min(
+                receipts.values().stream().map(SyncOutput.HandedOver::receipt).toList())) {
+            case STORED -> onStored(peer);
             case RECEIVED -> unconfirmed = peer;
             case REFUSED -> failure = Outcome.REFUSED;
             case LEAVING -> {
@@ -182,6 +186,20 @@ final class HandOverProtocol {
             }
         }
         proceed(now);
+    }
+
+    /** A node of release 1538250 does not say what it has refused, so no receipt counts while the clock is wrong. */
+    private void onStored(NodeId peer) {
+        lacking.clear();
+        // A key begins with the name of its map or topic, and a zero.
+        receipts.values().stream()
+                .flatMap(receipt -> receipt.lacking().stream())
+                .forEach(key -> lacking.merge(key.toStringUtf8().split("\0", 2)[0], 1, Integer::sum));
+        if (lacking.isEmpty() && !states.isClockWrong()) {
+            end(Outcome.TAKEN, peer);
+        } else {
+            failure = Outcome.INCOMPLETE;
+        }
     }
 
     void tick(long now) {
@@ -276,6 +294,6 @@ final class HandOverProtocol {
     private void end(Outcome outcome, @Nullable NodeId receiver) {
         active = false;
         effects.cancel(new NodeTimer.HandOver());
-        effects.emit(new NodeOutput.HandedOver(outcome, receiver));
+        effects.emit(new NodeOutput.HandedOver(outcome, receiver, new TreeMap<>(lacking)));
     }
 }

@@ -10,6 +10,7 @@ import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a node emits, beside the outputs of its machines that it passes on unchanged. */
@@ -70,8 +71,9 @@ public sealed interface NodeOutput extends ProtocolOutput {
      * The hand-over has ended.
      *
      * @param recipient the member that has the entries; null unless the outcome is {@code TAKEN}
+     * @param lacking how many entries of each map and topic the last member that stays has refused
      */
-    record HandedOver(Outcome outcome, @Nullable NodeId recipient) implements NodeOutput {
+    record HandedOver(Outcome outcome, @Nullable NodeId recipient, Map<String, Integer> lacking) implements NodeOutput {
 
         /** How a hand-over ended. */
         public enum Outcome {
@@ -83,6 +85,8 @@ public sealed interface NodeOutput extends ProtocolOutput {
             NOBODY_STAYS,
             /** A member has no capacity for them, or its disk fails, and no other took them. */
             REFUSED,
+            /** A member has only some of them, or may have because this clock is wrong, and no other took them. */
+            INCOMPLETE,
             /** There are other members, but none that could take them was reached. */
             UNREACHABLE,
             /** Time ran out. */

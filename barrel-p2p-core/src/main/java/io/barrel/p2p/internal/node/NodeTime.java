@@ -81,14 +81,17 @@ final class NodeTime {
         return clock.pauses();
     }
 
-    /** Takes what an input says about other clocks. A linked node reports its time itself, and only that counts. */
-    private void read(ProtocolInput input) {
+    /** A linked node reports its time itself, and only that counts. */
+    private void readHandshake(ProtocolInput input) {
         if (input instanceof NodeInput.ClockRead read && (read.authenticated() || !links.isLinked(read.node()))) {
             clock.onPeerClock(
                     read.node(),
                     read.wallMillis(),
                     read.authenticated() ? NodeClock.Source.HANDSHAKE : NodeClock.Source.REFUSED_HANDSHAKE);
         }
+    }
+
+    private void readMessage(ProtocolInput input) {
         if (input instanceof NodeInput.Received received && received.message() instanceof ReplicaFrame frame) {
             if (frame.wallMillis() != 0) {
                 clock.onPeerClock(received.from().node(), frame.wallMillis(), NodeClock.Source.MESSAGE);
@@ -97,9 +100,6 @@ final class NodeTime {
                     && declined.refusal().equals(ReplicaPolicy.Refusal.CLOCK_SKEW.label())) {
                 clock.onTimestampRefused();
             }
-        }
-        if (input instanceof NodeInput.DatabaseClockRead read) {
-            clock.onDatabaseClock(read.wallMillis());
         }
     }
 
@@ -134,7 +134,11 @@ final class NodeTime {
     Change check(ProtocolInput input, long now, NodeClock.Witnesses witnesses) {
         boolean wasInDoubt = pauses().isInDoubt();
         stepped = clock.advance(now);
-        read(input);
+        readHandshake(input);
+        readMessage(input);
+        if (input instanceof NodeInput.DatabaseClockRead read) {
+            clock.onDatabaseClock(read.wallMillis());
+        }
         long step = clock.decide(witnesses);
         boolean resumed = pauses.poll() != null || wasInDoubt != pauses().isInDoubt();
         ClockSkewReport report = clock.nextReport();

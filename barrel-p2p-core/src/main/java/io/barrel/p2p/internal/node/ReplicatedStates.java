@@ -227,6 +227,10 @@ final class ReplicatedStates {
         enqueue(commands, context.now);
     }
 
+    boolean isClockWrong() {
+        return clock.status() == NodeClock.Status.WRONG;
+    }
+
     /** Whether this node has yet to get the data of its cluster. */
     boolean isStarting() {
         return !durable.stream().allMatch(state -> state.sync().hasBeenSynchronized());
@@ -312,12 +316,12 @@ final class ReplicatedStates {
             complete(command, CommandResult.refused("this node has no part " + command.stateName()));
             return;
         }
-        if (state instanceof DurableState && !command.isMandatory()) {
+        if (state instanceof DurableState kept && !command.isMandatory()) {
             if (!refusesWrites && clock.pauses().isInDoubt()) {
                 deferred.add(command);
                 return;
             }
-            if (refusesWrites || clock.isWrong()) {
+            if (refusesWrites || isClockWrong() || kept.sync().isBehindStore()) {
                 complete(command, refusesWrites ? CommandResult.STOPPING : CommandResult.WRONG_CLOCK);
                 return;
             }

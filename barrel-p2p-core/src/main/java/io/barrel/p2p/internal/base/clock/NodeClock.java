@@ -37,6 +37,16 @@ public final class NodeClock {
         boolean areSought();
     }
 
+    /** What a node knows of its clock. */
+    public enum Status {
+        /** Nothing speaks against it. */
+        RIGHT,
+        /** Other clocks contradict a step, so the node keeps its former time. */
+        CONTRADICTED,
+        /** The node's time is so far off that others refuse its timestamps, or it theirs. */
+        WRONG
+    }
+
     /** Where the time of another node was read. */
     public enum Source {
         /** In a handshake that succeeded. */
@@ -60,7 +70,7 @@ public final class NodeClock {
 
     private volatile long wallOffset;
     private volatile boolean started;
-    private volatile boolean wrong;
+    private volatile Status status = Status.RIGHT;
     private long now;
     private long steppedAt = NEVER;
     private long resumedAt = NEVER;
@@ -160,7 +170,8 @@ public final class NodeClock {
         if (follows) {
             effectiveOffset = wallOffset;
         }
-        wrong = peers.mayDiffer() && isOutvoted(unconfirmed || witnesses.areSought());
+        boolean wrong = peers.mayDiffer() && isOutvoted(unconfirmed || witnesses.areSought());
+        status = wrong ? Status.WRONG : !follows && answered ? Status.CONTRADICTED : Status.RIGHT;
         pauses.heartbeat(now, millis());
         pauses.setInDoubt(!follows && !answered && step > 0);
         return follows && isStep(step) ? step : 0;
@@ -219,9 +230,9 @@ public final class NodeClock {
         return peers.mayDiffer() && peers.localAhead(millis(), now) > maxSkewMillis;
     }
 
-    /** Whether other nodes refuse the timestamps of this one, or this one theirs, and this one is at fault. Any thread. */
-    public boolean isWrong() {
-        return wrong;
+    /** What is known of this clock. Any thread. */
+    public Status status() {
+        return status;
     }
 
     /** One clock is no majority, and anybody can claim a time in a handshake: these only outvote a distrusted one. */

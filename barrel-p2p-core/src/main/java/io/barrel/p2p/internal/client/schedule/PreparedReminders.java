@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.schedule;
 
+import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.PendingWrites;
@@ -126,7 +127,9 @@ public final class PreparedReminders {
     public Prepared prepare(Change change, @Nullable Prepared earlier) {
         ClaimPort node = node(change);
         awaitTurn(change);
-        if (pending.get(change.topic(), change.name()) != null || node.isClockWrong()) {
+        if (pending.get(change.topic(), change.name()) != null
+                || node.clockStatus() == NodeClock.Status.WRONG
+                || replica(node).sync().isBehindStore()) {
             // That write gets its timestamp on the loop, and this one needs a later one. A wrong clock fails here.
             check(node, change, JobState.CANCELLED);
         }

@@ -236,8 +236,7 @@ final class AntiEntropy {
                     entry -> listener.isInDoubt(entry, peerSummary) || isUnwanted(entry, peerSummary);
             send(from, new SyncResponder(diff(withArchive)).respond(fetch, withheld), withArchive);
         } else if (message instanceof Push push) {
-            merge(from, push.entries());
-            send(from, new ReplicaMessage.Pushed(push.session()), withArchive);
+            send(from, new ReplicaMessage.Pushed(push.session(), merge(from, push.entries())), withArchive);
             if (neighbours.contains(from)
                     && !removalsOf(push.entries(), peerSummary).isEmpty()) {
                 // Only the initiator of a session can send them.
@@ -282,11 +281,14 @@ final class AntiEntropy {
             unexpected += entries.entries().size() - requested.size();
             merge(session.peer(), requested);
             session.push(removalsOf(requested, peerSummary));
+            if (peerSummary != null) {
+                session.pushNewerThan(requested);
+            }
             invalid = session.onResponse(entries);
         } else if (response instanceof ReplicaMessage.Flushed flushed) {
             round.receipt = flushed.receipt();
-        } else if (response instanceof ReplicaMessage.Pushed) {
-            // It only says that the next request may be sent.
+        } else if (response instanceof ReplicaMessage.Pushed pushed) {
+            round.lacking.addAll(session.refusedKeys(pushed));
         } else {
             throw new UnhandledCaseException(response);
         }
@@ -313,13 +315,23 @@ final class AntiEntropy {
                 .toList();
     }
 
-    private void merge(NodeId from, List<ReplicaEntry> entries) {
+    /** Returns the positions of the entries that are refused. */
+    private List<Integer> merge(NodeId from, List<ReplicaEntry> entries) {
         received += entries.size();
-        if (!table.merge(from, entries)) {
-            return;
+        List<Integer> refused = new ArrayList<>();
+        boolean changed = false;
+        for (int i = 0; i < entries.size(); i++) {
+            long before = table.refused();
+            changed |= table.merge(from, entries.subList(i, i + 1));
+            if (table.refused() != before) {
+                refused.add(i);
+            }
         }
-        listener.onProgress();
-        propagateSoon(from);
+        if (changed) {
+            listener.onProgress();
+            propagateSoon(from);
+        }
+        return refused;
     }
 
     /** Neighbours can only learn of a change by anti-entropy, and the next session with them may be far off. */

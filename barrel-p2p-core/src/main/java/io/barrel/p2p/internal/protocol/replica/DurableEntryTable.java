@@ -6,9 +6,7 @@ import io.barrel.p2p.replica.ReplicaConfig;
 import io.barrel.p2p.wire.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -34,8 +32,7 @@ final class DurableEntryTable extends EntryTable {
     /** Null if the node has no shared store. */
     private final @Nullable BucketDigests digests;
 
-    /** What is on disk, but not in the tree, because it is from the future: the clock of this node is or was wrong. */
-    private final Map<ByteString, ReplicaEntry> futureEntries = new LinkedHashMap<>();
+    final FutureEntries future;
 
     /** Removals that clear are dropped at the end of a sweep, when the entries that they end are gone. */
     private final List<ReplicaEntry> dueClears = new ArrayList<>();
@@ -60,6 +57,7 @@ final class DurableEntryTable extends EntryTable {
             Consumer<ReplicaOutput> outputs) {
         super(policy, outputs, Replica.MAX_ENTRIES);
         this.rules = rules;
+        this.future = new FutureEntries(this, ports);
         this.memory = ports.memory();
         this.history = new ReplicaHistory(ports.wallMillis(), outputs);
         this.lineageMerge = new LineageMerge(this, ports.wallMillis());
@@ -91,6 +89,7 @@ final class DurableEntryTable extends EntryTable {
     /** If a later entry has won, that one is written: the caller waits for it in place of its own. */
     @Override
     void onPut(ByteString key) {
+        future.remove(key);
         ReplicaEntry held = tree.get(key);
         if (held != null && isValue(held)) {
             history.onWritten();
@@ -221,15 +220,17 @@ final class DurableEntryTable extends EntryTable {
             if (entry.key().equals(ReplicaHistory.KEY)) {
                 history.restore(entry);
                 tombstones.onRestarted();
+                future.onHistoryRestored();
             } else if (isValid(self, entry)) {
                 restore(entry);
-            } else if (policy.isAhead(entry.version())) {
-                futureEntries.put(entry.key(), entry);
+            } else {
+                future.onRefused(entry);
             }
         }
     }
 
-    private void restore(ReplicaEntry stored) {
+    void restore(ReplicaEntry stored) {
+        future.onRestored(stored);
         history.onEntryRestored(rules.changedAt(stored));
         ReplicaEntry entry = normalize(stored);
         ReplicaEntry before = tree.get(entry.key());
@@ -249,7 +250,7 @@ final class DurableEntryTable extends EntryTable {
     void onChanged(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
         account(before, after);
         if (after != null) {
-            boolean onDisk = !futureEntries.isEmpty() && futureEntries.remove(after.key()) != null;
+            boolean onDisk = future.keys().contains(after.key());
             history.beforeWrite();
             outputs.accept(new ReplicaOutput.Keep(after.key(), after, before == null && !onDisk, sweeping));
         } else if (before != null) {
@@ -359,7 +360,7 @@ final class DurableEntryTable extends EntryTable {
 
     @Override
     boolean needsSweep() {
-        return super.needsSweep() || !futureEntries.isEmpty();
+        return super.needsSweep() || !future.keys().isEmpty();
     }
 
     @Override
@@ -374,15 +375,7 @@ final class DurableEntryTable extends EntryTable {
 
     @Override
     DigestTree.Scope beginSweep() {
-        List<ReplicaEntry> due = futureEntries.values().stream()
-                .filter(entry -> !policy.isAhead(entry.version()))
-                .toList();
-        for (ReplicaEntry entry : due) {
-            futureEntries.remove(entry.key());
-            if (policy.refusal(entry).isEmpty()) {
-                restore(entry);
-            }
-        }
+        future.restoreDue();
         clearArrived = false;
         clearIsUrgent = false;
         boolean withArchive = tombstones.planSweep(tree, cleared, history.horizon());

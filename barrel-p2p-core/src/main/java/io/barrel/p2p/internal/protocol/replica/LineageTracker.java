@@ -148,7 +148,9 @@ final class LineageTracker {
             return false;
         }
         if (peer == null || peer.isSynchronized()) {
-            history.onConfirmed(round.startedWall);
+            if (round.lacking.isEmpty()) {
+                history.onConfirmed(round.startedWall);
+            }
         }
         if (peer == null || peer.isSynchronized()) {
             // Any other peer may have missed the same removals.

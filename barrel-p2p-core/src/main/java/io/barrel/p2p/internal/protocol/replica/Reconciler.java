@@ -50,6 +50,7 @@ final class Reconciler {
 
     private boolean hasReconciled;
     private long requestId;
+    private boolean aheadOfStore;
 
     /** When it was last told to check; {@link #NEVER} if not since the last reconciliation began. */
     private long checkRequestedAt = NEVER;
@@ -128,7 +129,9 @@ final class Reconciler {
             requestId = reconcile.id();
             require(now);
         } else if (input instanceof SharedStoreInput.Written written) {
-            table.history().onConfirmed(written.wallMillis());
+            if (!aheadOfStore) {
+                table.history().onConfirmed(written.wallMillis());
+            }
         } else {
             onResult(input, Objects.requireNonNull(attempt, "a result has a request"), now);
         }
@@ -165,6 +168,7 @@ final class Reconciler {
             retry(now);
         } else if (result instanceof SharedStoreInput.HeadRead read) {
             of.reconciliation = new Reconciliation(table, config, ports, read.head());
+            aheadOfStore = of.reconciliation.isAheadOfStore();
             StoreCheckpoint recent = of.reconciliation.checkpointWithin(of.maxAgeMillis, ports.isAlive());
             if (recent == null) {
                 checkLineage(of.reconciliation.lastCheckpoint());

@@ -62,6 +62,7 @@ final class Reconciliation {
         this.overflows = table.overflows();
         long skew = startedAt - startedWall;
         this.clockSkewMillis = Math.abs(skew) > config.maxClockSkew().toMillis() ? skew : 0;
+        table.future.onOtherClock(clockSkewMillis);
         this.storeIsStale = checkpoint != null
                 && checkpoint.copy().lineage() == history.lineage()
                 && checkpoint.at() < history.horizon()
@@ -87,6 +88,11 @@ final class Reconciliation {
     /** Whether the replica has refused entries since the beginning, for lack of capacity. */
     boolean hasOverflowed() {
         return table.overflows() != overflows;
+    }
+
+    /** Whether the rows of this node are from the future. Others replace them, so the store confirms no write. */
+    boolean isAheadOfStore() {
+        return clockSkewMillis < 0;
     }
 
     /** How many rows were new to this node so far. */
@@ -147,6 +153,7 @@ final class Reconciliation {
         }
         if (!table.isValid(self, entry)) {
             // It waits for its time, or for a later release.
+            table.future.onRefused(entry);
             return true;
         }
         if (held == null && wasRemovedMeanwhile(entry)) {
@@ -240,7 +247,9 @@ final class Reconciliation {
     /** The last repair is made. That counts as a comparison with a synchronized peer. */
     void onCompleted() {
         history.onSyncCompleted();
-        history.onConfirmed(startedWall);
+        if (!isAheadOfStore()) {
+            history.onConfirmed(startedWall);
+        }
         history.save();
     }
 

@@ -72,8 +72,8 @@ public final class ReplicaCodec {
             ReplicaProto.Push.Builder entries = ReplicaProto.Push.newBuilder();
             push.entries().forEach(entry -> entries.addEntries(encode(entry)));
             to.setPush(entries);
-        } else if (message instanceof Pushed) {
-            to.setPushed(ReplicaProto.Pushed.getDefaultInstance());
+        } else if (message instanceof Pushed pushed) {
+            to.setPushed(ReplicaProto.Pushed.newBuilder().addAllRefused(pushed.refused()));
         } else if (message instanceof ReplicaMessage.Flush) {
             to.setFlush(ReplicaProto.Flush.getDefaultInstance());
         } else if (message instanceof ReplicaMessage.Flushed flushed) {
@@ -234,7 +234,10 @@ public final class ReplicaCodec {
                 atLeastOne("entries in a push", from.getPush().getEntriesCount());
                 yield new Push(session, chunk(from.getPush().getEntriesList()));
             }
-            case PUSHED -> new Pushed(session);
+            case PUSHED -> {
+                Bounds.atMost("refused entries", from.getPushed().getRefusedCount(), EntryChunk.MAX_ENTRIES);
+                yield new Pushed(session, List.copyOf(from.getPushed().getRefusedList()));
+            }
             case FLUSH -> new ReplicaMessage.Flush(session);
             case FLUSHED -> new ReplicaMessage.Flushed(session, receipt(from.getFlushed()));
             case DECLINED -> {

@@ -66,6 +66,10 @@ final class ReplicaHistory {
         return started;
     }
 
+    long confirmedAt() {
+        return confirmedAt;
+    }
+
     boolean isOnDisk() {
         return onDisk;
     }

@@ -71,8 +71,17 @@ public sealed interface ReplicaMessage {
         }
     }
 
-    /** Answers {@link Push}: the next one may be sent. */
-    record Pushed(long session) implements ReplicaMessage {}
+    /**
+     * Answers {@link Push}: the next one may be sent.
+     *
+     * @param refused the positions of the entries that were refused; release 1538250 names none
+     */
+    record Pushed(long session, List<Integer> refused) implements ReplicaMessage {
+
+        public Pushed(long session) {
+            this(session, List.of());
+        }
+    }
 
     /** The last request of a node that stops: asks the receiver to store what it got in this sync session. */
     record Flush(long session) implements ReplicaMessage {}

@@ -53,4 +53,7 @@ public sealed interface SyncNotice {
      * @param theirEntries how many the peer had
      */
     record ForeignLineage(NodeId peer, int entries, int theirEntries) implements SyncNotice {}
+
+    /** So many stored entries are from the future. They get new timestamps, or wait. */
+    record FutureDated(int entries, boolean redated) implements SyncNotice {}
 }

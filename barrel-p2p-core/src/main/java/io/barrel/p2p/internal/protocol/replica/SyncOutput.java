@@ -1,7 +1,9 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.List;
+import java.util.Set;
 
 /** An action that a durable replica asks for. */
 public sealed interface SyncOutput extends ReplicaOutput, StateOutput {
@@ -18,8 +20,8 @@ public sealed interface SyncOutput extends ReplicaOutput, StateOutput {
     /** The same for a value that a change of another lineage replaces. Such values may share a file. */
     record SaveReplaced(ReplicaEntry value) implements SyncOutput {}
 
-    /** The result of {@link SyncInput.HandOver}. */
-    record HandedOver(NodeId peer, ReplicaMessage.Receipt receipt) implements SyncOutput {}
+    /** The result of {@link SyncInput.HandOver}. The receipt does not cover the keys that the peer lacks. */
+    record HandedOver(NodeId peer, ReplicaMessage.Receipt receipt, Set<ByteString> lacking) implements SyncOutput {}
 
     /** An output for the shared store. Only if the node has one. */
     record OfSharedStore(SharedStoreOutput output) implements SyncOutput {}

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -17,6 +18,9 @@ final class SyncRound {
 
     /** The entries that the peer lacks and did not get, because this copy is stale. */
     final Set<ReplicaEntry> inDoubt = new LinkedHashSet<>();
+
+    /** The keys whose entries the peer has refused. */
+    final Set<ByteString> lacking = new LinkedHashSet<>();
 
     /** When it began, in milliseconds since 1970. */
     long startedWall;

@@ -273,6 +273,25 @@ final class SyncSession {
         return false;
     }
 
+    /** A peer that sends an older entry takes this node's for one from the future. Only a push makes it say so. */
+    void pushNewerThan(List<ReplicaEntry> received) {
+        for (ReplicaEntry entry : received) {
+            HashPrefix key = HashPrefix.ofHash(entry.keyHash());
+            if (!diff.walk(key, ByteString.EMPTY, local -> !DurableEntryTable.isOlder(entry, local))) {
+                toPush.add(new Range(key, List.of()));
+            }
+        }
+    }
+
+    /** The keys of the last push that the peer has refused. */
+    List<ByteString> refusedKeys(ReplicaMessage.Pushed response) {
+        List<ReplicaEntry> pushed = ((Push) requirePendingRequest()).entries();
+        return response.refused().stream()
+                .filter(position -> position >= 0 && position < pushed.size())
+                .map(position -> pushed.get(position).key())
+                .toList();
+    }
+
     /** Whether an entry was requested. */
     boolean wasRequested(ReplicaEntry entry) {
         return ((Fetch) requirePendingRequest())

@@ -527,7 +527,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         }
         if (session.handsOver) {
             history.save();
-            effects.emit(new SyncOutput.HandedOver(session.peer(), session.receipt));
+            session.lacking.addAll(table.future.keys());
+            effects.emit(new SyncOutput.HandedOver(session.peer(), session.receipt, session.lacking));
         }
     }
 

@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.base.clock.ClockComparison;
 import io.barrel.p2p.internal.base.clock.ClockSkewReport;
 import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.base.clock.HybridClock;
+import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.DialRequest;
 import io.barrel.p2p.internal.node.NodeInput;
@@ -33,6 +34,7 @@ public final class ClockSkewMonitor {
     private final HybridClock hybridClock;
     private final Consumer<NodeInput> feed;
     private boolean skewKnown;
+    private NodeClock.Status status = NodeClock.Status.RIGHT;
 
     /**
      * No clock was read yet.
@@ -80,6 +82,19 @@ public final class ClockSkewMonitor {
     /** Whether it has already been logged that clocks differ. */
     public boolean isSkewKnown() {
         return skewKnown;
+    }
+
+    /** Logs when the node begins to disregard its clock. */
+    public void onStatus(NodeClock.Status latest) {
+        if (latest != status && latest == NodeClock.Status.CONTRADICTED) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .log(
+                            "This node's clock has jumped to {}, which its peers or its database contradict: run NTP."
+                                    + " The node keeps its former time meanwhile",
+                            clock.instant());
+        }
+        status = latest;
     }
 
     /** Logs that clock skew was detected, or has been corrected. */

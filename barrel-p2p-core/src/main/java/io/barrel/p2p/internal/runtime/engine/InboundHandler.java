@@ -122,10 +122,14 @@ final class InboundHandler implements TransportListener {
         return message.get() instanceof MessageFrame of ? of.messages() : 1;
     }
 
-    private void dispatch(Link link, ProtocolMessage message) {
+    private void reportIfDeclined(Link link, ProtocolMessage message) {
         if (message instanceof ReplicaFrame frame && frame.message() instanceof ReplicaMessage.Declined declined) {
             refusals.onDeclined(link.peer(), declined, driver.clocks().isSkewKnown(), loop.now());
         }
+    }
+
+    private void dispatch(Link link, ProtocolMessage message) {
+        reportIfDeclined(link, message);
         feed.feed(new NodeInput.Received(LinkView.peer(link), message));
         if (message instanceof MembershipMessage.NeighborReply reply && !reply.accepted()) {
             driver.contacts().onRefused(link.peer());

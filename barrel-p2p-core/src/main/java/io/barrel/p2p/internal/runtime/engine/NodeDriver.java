@@ -422,6 +422,7 @@ final class NodeDriver implements Effects<ProtocolMessage, ProtocolTimer, Protoc
             return;
         }
         lastHandled = machine.handled();
+        clocks.onStatus(machine.clock().status());
         localIncarnation.onTimestamp(machine.latestTimestamp());
         if (machine.membership().handled() != lastPublishedViews) {
             lastPublishedViews = machine.membership().handled();

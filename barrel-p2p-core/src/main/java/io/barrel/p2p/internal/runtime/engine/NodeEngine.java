@@ -5,6 +5,7 @@ import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.gossip.GossipStatus;
+import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.client.MembershipPort;
 import io.barrel.p2p.internal.client.MessagingPort;
 import io.barrel.p2p.internal.client.PathPort;
@@ -391,8 +392,8 @@ public final class NodeEngine
     }
 
     @Override
-    public boolean isClockWrong() {
-        return driver.clock().isWrong();
+    public NodeClock.Status clockStatus() {
+        return driver.clock().status();
     }
 
     @Override

@@ -23,6 +23,7 @@ import io.barrel.p2p.roster.Roster;
 import io.barrel.p2p.wire.NodeId;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -215,7 +216,8 @@ final class SyncDriver {
                 && durableStates.get().completeNames().equals(DurableStates.NAMES)) {
             handOverLimited = true;
             loop.schedule(
-                    () -> apply(new NodeOutput.HandedOver(Outcome.TIMED_OUT, null)), HAND_OVER_BESIDE_STORE_MILLIS);
+                    () -> apply(new NodeOutput.HandedOver(Outcome.TIMED_OUT, null, Map.of())),
+                    HAND_OVER_BESIDE_STORE_MILLIS);
         }
     }
 

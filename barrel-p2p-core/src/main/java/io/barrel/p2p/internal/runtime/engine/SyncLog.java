@@ -2,6 +2,7 @@ package io.barrel.p2p.internal.runtime.engine;
 
 import io.barrel.p2p.internal.base.clock.HumanDuration;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
+import io.barrel.p2p.internal.base.text.LogSafeText;
 import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.io.storage.DurableStates;
 import io.barrel.p2p.internal.node.NodeOutput;
@@ -55,6 +56,16 @@ final class SyncLog {
                                     + " removed meanwhile are back: remove them again",
                             kept.entries(),
                             DurableStates.noun(stateName));
+        } else if (notice instanceof SyncNotice.FutureDated future) {
+            log.atWarn()
+                    .addKeyValue("node", self)
+                    .log(
+                            "{} stored entries of {} are dated in the future, because a clock is or was wrong: run NTP. {}",
+                            future.entries(),
+                            DurableStates.noun(stateName),
+                            future.redated()
+                                    ? "They now count as written just before this start"
+                                    : "They are hidden until their time, or until a peer confirms this node's clock");
         } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
             log.atWarn()
                     .addKeyValue("node", self)
@@ -125,6 +136,13 @@ final class SyncLog {
                         .addKeyValue("node", self)
                         .log("No other node stays: {} are kept in data directories only", counts);
             case REFUSED -> failed("the members that stay have no room, or cannot write to their disks", counts);
+            case INCOMPLETE ->
+                failed(
+                        result.lacking().isEmpty()
+                                ? "this node's clock is wrong"
+                                : "the members that stay lack entries of these maps and topics, probably because of a wrong clock: "
+                                        + LogSafeText.of(result.lacking().toString()),
+                        counts);
             case UNREACHABLE -> failed("no member that stays could be reached", counts);
             case TIMED_OUT -> failed("time ran out", counts);
         }
@@ -136,7 +154,10 @@ final class SyncLog {
      * @param reconciled whether it also has what this node got from others
      */
     void onStoredInDatabase(NodeOutput.HandedOver result, boolean reconciled) {
-        if (!reconciled || result.recipient() != null || result.outcome() == NodeOutput.HandedOver.Outcome.EMPTY) {
+        if (!reconciled
+                || result.outcome() == NodeOutput.HandedOver.Outcome.INCOMPLETE
+                || result.recipient() != null
+                || result.outcome() == NodeOutput.HandedOver.Outcome.EMPTY) {
             onHandedOver(result);
         } else {
             log.atInfo()

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.state.claim;
 
+import io.barrel.p2p.internal.base.clock.NodeClock;
 import io.barrel.p2p.internal.client.Claims;
 import io.barrel.p2p.internal.protocol.replica.StateGateway;
 import java.time.Instant;
@@ -24,9 +25,9 @@ public interface ClaimPort extends StateGateway {
         return false;
     }
 
-    /** Whether writes are refused because of the clock. */
-    default boolean isClockWrong() {
-        return false;
+    /** What is known of the wall clock. */
+    default NodeClock.Status clockStatus() {
+        return NodeClock.Status.RIGHT;
     }
 
     /** A test kit has set the wall clock forward by so many milliseconds, while the loop was idle. */

@@ -251,10 +251,15 @@ class LwwMapTests {
 
     @Test
     void whatIsFromTheFutureOnDiskIsTakenInWhenItsTimeHasComeUnlessItWasReplaced() {
-        Node a = net.start("a", Map.of());
-        long later = EPOCH + 3_600_000;
-        a.handle(new ReplicaInput.Restored(
-                node("a"), List.of(written(later, "a", "k", "early"), written(later, "a", "l", "early"))));
+        Node before = net.start("a", Map.of());
+        before.put("shared", "with a peer");
+        Node peer = net.start("b", Map.of());
+        net.run(Duration.ofMinutes(3));
+        net.stop(before);
+        net.stop(peer);
+        long later = EPOCH + Duration.ofMinutes(63).toMillis();
+        List.of("k", "l").forEach(key -> before.disk.put(bytes(key), written(later, "a", key, "early")));
+        Node a = net.start("a", before.disk);
         a.put("l", "new");
         net.run(Duration.ofMinutes(58));
         assertThat(a.get("k")).isEqualTo("nothing");

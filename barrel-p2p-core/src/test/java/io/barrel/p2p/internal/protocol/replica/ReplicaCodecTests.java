@@ -63,6 +63,7 @@ class ReplicaCodecTests {
                 new Entries(7, List.of(), List.of(), 0, ByteString.EMPTY),
                 new Push(8, List.of(tombstone("t", 2), entry("k", 3, "value"))),
                 new Pushed(0),
+                new Pushed(0, List.of(0, 7)),
                 new ReplicaMessage.Flush(9),
                 new ReplicaMessage.Flushed(9, ReplicaMessage.Receipt.STORED),
                 new ReplicaMessage.Flushed(9, ReplicaMessage.Receipt.LEAVING),

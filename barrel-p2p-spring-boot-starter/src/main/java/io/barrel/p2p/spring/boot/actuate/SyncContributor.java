@@ -3,6 +3,7 @@ package io.barrel.p2p.spring.boot.actuate;
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.claim.ClaimConfig;
 import io.barrel.p2p.engine.NodeInfo;
+import io.barrel.p2p.internal.client.SynchronizationClient;
 import io.barrel.p2p.internal.protocol.replica.SyncNotice.DroppedEarly;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointContributor;
 import io.barrel.p2p.spring.boot.internal.endpoint.EndpointOperations;
@@ -34,6 +35,11 @@ final class SyncContributor implements EndpointContributor {
     public void contribute(EndpointOperations endpoint) {
         endpoint.line("sync", this::describe);
         endpoint.section("sync", this::describe);
+        if (node.synchronization() instanceof SynchronizationClient client) {
+            endpoint.check(() -> client.clockProblem().stream()
+                    .map(cause -> Problem.error(
+                            "wrong_clock", "sync", null, cause, "Run NTP on all hosts. No restart is needed.")));
+        }
         endpoint.check(() -> node.node().stream().flatMap(this::problems));
         endpoint.check(() -> node.synchronization().status().missedRemovals().stream()
                 .map(cause -> Problem.warning("tombstones_dropped", "sync", null, cause, DroppedEarly.FIX)));
