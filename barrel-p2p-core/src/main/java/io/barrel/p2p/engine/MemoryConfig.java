@@ -40,7 +40,8 @@ public final class MemoryConfig implements PartConfig {
 
     /**
      * The share of the maximum heap for the values of maps and reminders, in percent. Beyond it this node refuses
-     * writes, and a quarter beyond it the entries of other nodes. Tombstones may take half as much in addition.
+     * writes, and a quarter beyond it the entries of other nodes. Tombstones may take half as much in addition, and
+     * borrow unused heap of this share while a member may have missed them.
      */
     public int dataPercent() {
         return dataPercent;

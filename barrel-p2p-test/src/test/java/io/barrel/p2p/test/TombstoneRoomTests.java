@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 @Tag("long")
 class TombstoneRoomTests {
 
-    /** For 600 kB of data. About 300 tombstones of these tests fit into their own part, and 1,800 into that of the data. */
+    /** For 600 kB of data. About 300 tombstones of these tests fit into their own part, and 1,350 more into that of the data. */
     private static final long HEAP = 1_500_000;
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -100,10 +100,13 @@ final class TombstoneRetention {
         return Math.max(0, archivedBytes - maxBytes);
     }
 
-    /** How many bytes they may take now. Of two replicas that both borrow, each is entitled to half. */
+    /**
+     * How many bytes they may take now. A quarter of the free heap is not lent, because values come faster than a sweep
+     * makes room. Of two replicas that both borrow, each is entitled to half.
+     */
     private long room() {
         MemoryBudget memory = ports.memory();
-        long free = seenUntil == Long.MAX_VALUE ? 0 : Math.max(0, memory.max() - memory.used());
+        long free = seenUntil == Long.MAX_VALUE ? 0 : Math.max(0, memory.max() - memory.used()) / 4 * 3;
         return maxBytes + Math.max(free / 2, free - (memory.lent() - borrowed()));
     }
 

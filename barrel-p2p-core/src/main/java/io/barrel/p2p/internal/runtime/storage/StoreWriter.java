@@ -39,6 +39,12 @@ public final class StoreWriter {
 
     static final int DEFERRED_OTHERWISE = 512;
 
+    /**
+     * At least two go in for each of its own changes, and one for so many of their bytes, the heap of a small tombstone.
+     * Otherwise writes cause deferred changes faster than they are written, and dropped tombstones stay in the heap.
+     */
+    private static final int BYTES_PER_DEFERRED = 128;
+
     /** How many entries are restored in one task of the loop. */
     private static final int RESTORE_BATCH_SIZE = 512;
 
@@ -194,7 +200,8 @@ public final class StoreWriter {
         // A batch that fails takes changes again, but its files may be written already.
         batch.replaced.clear();
         if (!commits.isFailing()) {
-            deferred.moveTo(batch, batch.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE);
+            int caused = 2 * batch.changes().size() + (int) (batch.bytes() / BYTES_PER_DEFERRED);
+            deferred.moveTo(batch, Math.max(caused, batch.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE));
         }
         try {
             disk.execute(() -> {

@@ -156,6 +156,17 @@ class StoreWriterTests {
     }
 
     @Test
+    void deferredChangesKeepPaceWithTheWritesThatCauseThem() {
+        IntStream.range(0, 1_000).forEach(i -> writer.enqueue(swept("k" + i)));
+        IntStream.range(0, 500).forEach(i -> writer.enqueue(keep("a" + i, 1, "one")));
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
+        commit();
+
+        assertThat(stored).isCompleted();
+        assertThat(store.written.get(0)).hasSize(1_500);
+    }
+
+    @Test
     void deferredDeletionDoesNotDeleteWhatIsWrittenAfterIt() {
         IntStream.range(0, 2_000).forEach(i -> writer.enqueue(swept("k" + i)));
         writer.enqueue(keep("k1999", 1, "again"));
