@@ -3,14 +3,15 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.test.RecordedChange.EntryName;
 import io.barrel.p2p.test.Violation.Kind;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -19,12 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client-side history of a deployment: which changes were requested, and which were acknowledged. It checks what
  * one node reads, and never compares nodes with each other. A key must show its last acknowledged change or a later
- * one. There are two exceptions:
- *
- * <ul>
- *   <li>Every disk that ever had the change was destroyed, and no orderly stop beside a reachable peer left it behind.
- *   <li>When a tombstone passed the retention, a copy that was apart still had an older value of that key.
- * </ul>
+ * one, unless an {@link Exemption} applies.
  */
 final class AcknowledgedHistory {
 
@@ -34,6 +30,7 @@ final class AcknowledgedHistory {
     private final List<EntryName> keys = new ArrayList<>();
     private final List<DiskHistory> disks = new ArrayList<>();
     private final List<DiskHistory> destroyed = new ArrayList<>();
+    private final Map<Exemption, Set<Object>> exempted = new EnumMap<>(Exemption.class);
 
     DiskHistory newDisk(int node) {
         DiskHistory disk = new DiskHistory(node);
@@ -46,9 +43,10 @@ final class AcknowledgedHistory {
         destroyed.add(disk);
     }
 
-    /** A change is about to be requested: a removal, or a write of a new value. */
-    RecordedChange request(EntryName key, boolean removal, DiskHistory origin) {
-        RecordedChange change = new RecordedChange(key, removal ? null : "v" + changes.size(), origin);
+    /** A change is about to be requested: a write of a new value of at least that length, or a removal if that is 0. */
+    RecordedChange request(EntryName key, int length, DiskHistory origin) {
+        RecordedChange change =
+                new RecordedChange(key, length == 0 ? null : "v" + changes.size() + " ".repeat(length - 1), origin);
         changes.add(change);
         if (!byKey.containsKey(key) && !key.name().isEmpty()) {
             keys.add(key);
@@ -64,6 +62,26 @@ final class AcknowledgedHistory {
     void acknowledge(RecordedChange change) {
         change.acknowledged = true;
         change.origin.got(change.key, change.madeAt);
+    }
+
+    /** The handler of a reminder has returned. That ends it as soon as a disk says so. */
+    void finish(RecordedChange reminder, DiskHistory origin, long now) {
+        RecordedChange firing = request(reminder.key, 0, origin);
+        firing.finishes = reminder;
+        firing.made(reminder.madeAt, reminder.madeUntil);
+        firing.endsAt = now;
+        firing.acknowledged = true;
+    }
+
+    /** Counts a change or entry that needs an exemption, once. */
+    void exempt(Exemption exemption, Object subject) {
+        exempted.computeIfAbsent(exemption, first -> new HashSet<>()).add(subject);
+    }
+
+    Map<Exemption, Integer> exemptions() {
+        Map<Exemption, Integer> counts = new EnumMap<>(Exemption.class);
+        exempted.forEach((exemption, subjects) -> counts.put(exemption, subjects.size()));
+        return counts;
     }
 
     List<RecordedChange> changes() {
@@ -105,36 +123,8 @@ final class AcknowledgedHistory {
         return false;
     }
 
-    /**
-     * Tombstones until this time may be dropped from now on.
-     *
-     * @param together whether two copies have had the time and the network to compare themselves
-     * @param unread whether a node is paused, so that older values may wait among the messages that it has not read
-     */
-    void passRetention(long until, BiPredicate<DiskHistory, DiskHistory> together, Predicate<DiskHistory> unread) {
-        for (RecordedChange change : changes) {
-            if (change.outlived != null || Math.min(change.endsAt, change.calledAt) > until) {
-                continue;
-            }
-            Set<EntryName> outlived = change.passRetention();
-            for (DiskHistory stale : disks) {
-                boolean paused = unread.test(stale);
-                boolean apart = !stale.had(change)
-                        && disks.stream().noneMatch(disk -> disk.had(change) && together.test(disk, stale));
-                for (EntryName key : change.key.name().isEmpty() ? keys : List.of(change.key)) {
-                    if (paused
-                            || (apart
-                                    && (stale.knows(key) || wasRequested(stale, key))
-                                    && !stale.had(key, change.madeAt))) {
-                        outlived.add(key);
-                    }
-                }
-            }
-        }
-    }
-
     /** Whether a node had a request to change a key, which may not be on its disk yet. */
-    private boolean wasRequested(DiskHistory disk, EntryName key) {
+    boolean wasRequested(DiskHistory disk, EntryName key) {
         return byKey.getOrDefault(key, List.of()).stream().anyMatch(change -> change.origin == disk);
     }
 
@@ -142,7 +132,10 @@ final class AcknowledgedHistory {
     boolean setAside(DiskHistory disk, EntryName key) {
         long madeAt = disk.setAside(key);
         return history(key).stream()
-                .filter(change -> change.madeAt == madeAt && change.origin == disk && change.acknowledged)
+                .filter(change -> change.madeAt == madeAt
+                        && change.finishes == null
+                        && change.origin == disk
+                        && change.acknowledged)
                 .allMatch(change -> Stream.concat(disks.stream(), destroyed.stream())
                         .anyMatch(other -> other != disk && other.everHad(change)));
     }
@@ -156,30 +149,26 @@ final class AcknowledgedHistory {
      * Verifies what a node reads.
      *
      * @param binding the changes that the node must know
-     * @param now the time of the wall clocks
+     * @param now the true time
      * @param expiredBefore values whose time to live ended before this must be gone
-     * @param cameBack receives each key that has a removed value again, and may
      */
     List<Violation> check(
             Function<EntryName, @Nullable String> reads,
             Predicate<RecordedChange> binding,
             long now,
-            long expiredBefore,
-            Set<EntryName> cameBack) {
+            long expiredBefore) {
         List<Violation> violations = new ArrayList<>();
         for (EntryName key : keys) {
             List<RecordedChange> history = history(key);
             RecordedChange last = null;
             for (RecordedChange change : history) {
-                if ((last == null || change.madeAt > last.madeAt) && binding.test(change)) {
+                if ((last == null || change.madeAt > last.madeAt || change.finishes == last) && binding.test(change)) {
                     last = change;
                 }
             }
             if (last != null) {
                 String value = reads.apply(key);
-                (value == null
-                                ? checkAbsence(history, last, now)
-                                : checkValue(withValue(value), history, last, expiredBefore, cameBack))
+                (value == null ? checkAbsence(history, last, now) : checkValue(withValue(value), last, expiredBefore))
                         .ifPresent(violations::add);
             }
         }
@@ -190,29 +179,47 @@ final class AcknowledgedHistory {
         if (history.stream().anyMatch(change -> change.madeAt >= last.madeAt && change.endsAt <= now)) {
             return Optional.empty();
         }
+        for (RecordedChange change : history) {
+            if (change.madeUntil >= last.madeAt && change.endsAt <= Math.max(now, change.believedTime)) {
+                exempt(change.endsAt <= now ? Exemption.ORDER_BY_CLOCK : Exemption.DUE_BY_CLOCK, last);
+                return Optional.empty();
+            }
+        }
         boolean deleted = Stream.concat(disks.stream(), destroyed.stream()).anyMatch(disk -> disk.hasDeleted(last));
-        return Optional.of(new Violation(deleted ? Kind.DELETED : Kind.MISSING, "lacks " + last));
+        Kind kind = deleted ? Kind.DELETED : Kind.MISSING;
+        return Optional.of(new Violation(last.clockAhead == 0 ? kind : Kind.LOST_BY_CLOCK, "lacks " + last));
     }
 
-    private static Optional<Violation> checkValue(
-            RecordedChange read,
-            List<RecordedChange> history,
-            RecordedChange last,
-            long expiredBefore,
-            Set<EntryName> cameBack) {
-        if (!read.key.isReminder() && read.endsAt < expiredBefore) {
-            return Optional.of(new Violation(Kind.WITHOUT_EFFECT, "has the expired " + read));
+    private Optional<Violation> checkValue(RecordedChange read, RecordedChange last, long expiredBefore) {
+        if (read.endsAt < expiredBefore) {
+            if (read.endsAt + Math.abs(read.believedAhead) < expiredBefore) {
+                return Optional.of(new Violation(Kind.WITHOUT_EFFECT, "has the expired " + read));
+            }
+            exempt(Exemption.DUE_BY_CLOCK, read);
         }
-        if (read.madeAt >= last.madeAt) {
+        if (!last.supersedes(read)) {
+            if (read.madeAt < last.madeAt) {
+                exempt(Exemption.ORDER_BY_CLOCK, last);
+            }
             return Optional.empty();
         }
-        if (history.stream()
-                .anyMatch(change -> change.madeAt >= last.madeAt
-                        && change.outlived != null
-                        && change.outlived.contains(read.key))) {
-            cameBack.add(read.key);
+        if (exemptReturn(read, last)) {
             return Optional.empty();
         }
-        return Optional.of(new Violation(Kind.WITHOUT_EFFECT, "has " + read + " in spite of " + last));
+        Kind kind = last.clockAhead == 0 ? Kind.WITHOUT_EFFECT : Kind.LOST_BY_CLOCK;
+        return Optional.of(
+                new Violation(last.outlived == null ? kind : Kind.CAME_BACK, "has " + read + " in spite of " + last));
+    }
+
+    /** A value is there in spite of a change. Returns whether an exemption allows that, and counts it. */
+    boolean exemptReturn(RecordedChange write, RecordedChange end) {
+        for (RecordedChange change : history(write.key)) {
+            Exemption exemption = change.outlived == null ? null : change.outlived.get(write.key);
+            if (exemption != null && change.madeUntil >= end.madeAt) {
+                exempt(exemption, write.key);
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -11,12 +11,15 @@ import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
+import io.barrel.p2p.internal.state.reminder.CheckCommand;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +37,8 @@ final class DeployedApplication extends SimApplication {
 
     private final SimProtocols protocols;
     private final AcknowledgedHistory record;
-    private final DiskHistory disk;
+    private final SimCluster cluster;
+    private final DeployedNode host;
     private final MapsClient maps;
     private final RemindersClient reminders;
 
@@ -47,13 +51,17 @@ final class DeployedApplication extends SimApplication {
     /** The change whose command the client is about to give. */
     private @Nullable RecordedChange requested;
 
+    /** Calls that the client defers until the time is known. The next for that reminder waits, to be told apart. */
+    private final Map<EntryName, CompletableFuture<?>> deferred = new HashMap<>();
+
     private long firedAt;
 
-    DeployedApplication(SimCluster cluster, AcknowledgedHistory record, DiskHistory disk) {
-        super(cluster, disk.node);
+    DeployedApplication(SimCluster cluster, AcknowledgedHistory record, DeployedNode host) {
+        super(cluster, host.index);
+        this.cluster = cluster;
         this.protocols = cluster.protocols();
         this.record = record;
-        this.disk = disk;
+        this.host = host;
         maps = new MapsClient(() -> Optional.of(this), Runnable::run, NOT_RUNNING);
         mapsReader = new MapsClient(() -> Optional.of(this), Runnable::run, NOT_RUNNING);
         reminders = remindersClient();
@@ -71,7 +79,7 @@ final class DeployedApplication extends SimApplication {
     }
 
     private void work(Runnable handler) {
-        long decidedAt = now();
+        long decidedAt = cluster.now();
         soon(() -> {
             firedAt = decidedAt;
             handler.run();
@@ -83,8 +91,8 @@ final class DeployedApplication extends SimApplication {
         reminders.handle(EntryName.REMINDERS, occurrence -> {
             RecordedChange change =
                     record.withValue(UTF_8.decode(occurrence.payload()).toString());
-            change.endsAt = Math.min(change.endsAt, wallMillis());
             fired.accept(change, firedAt);
+            record.finish(change, host.disk, earliestTime());
         });
     }
 
@@ -114,11 +122,17 @@ final class DeployedApplication extends SimApplication {
      * @param time the time to live, or until the reminder is due; null for a lasting value or a reminder in ten years
      */
     RecordedChange write(EntryName key, @Nullable Duration time) {
-        RecordedChange change = record.request(key, false, disk);
+        return write(key, time, 1);
+    }
+
+    /** The same with a value of at least that many bytes. */
+    RecordedChange write(EntryName key, @Nullable Duration time, int length) {
+        RecordedChange change = record.request(key, length, host.disk);
         String value = String.valueOf(change.value);
         if (key.isReminder()) {
-            Reminder reminder =
-                    Reminder.in(time == null ? Duration.ofDays(3_650) : time).payload(value.getBytes(UTF_8));
+            Duration delay = time == null ? Duration.ofDays(3_650) : time;
+            change.dueAt = protocols.trueMillis() + delay.toMillis();
+            Reminder reminder = Reminder.in(delay).payload(value.getBytes(UTF_8));
             return request(change, () -> reminders.schedule(key.space(), key.name(), reminder));
         }
         change.lasts = time;
@@ -128,7 +142,7 @@ final class DeployedApplication extends SimApplication {
 
     /** Removes a key, cancels a reminder, or clears a map. */
     RecordedChange remove(EntryName key) {
-        RecordedChange change = record.request(key, true, disk);
+        RecordedChange change = record.request(key, 0, host.disk);
         change.lasts = Duration.ZERO;
         return request(change, () -> {
             if (key.isReminder()) {
@@ -140,8 +154,20 @@ final class DeployedApplication extends SimApplication {
 
     @SuppressWarnings("FutureReturnValueIgnored") // a change that fails is one that was not acknowledged
     private RecordedChange request(RecordedChange change, Supplier<CompletionStage<?>> call) {
-        requested = change;
-        call.get().thenRun(() -> record.acknowledge(change));
+        Supplier<CompletionStage<?>> recorded = () -> {
+            requested = change;
+            return call.get().thenRun(() -> record.acknowledge(change));
+        };
+        CompletableFuture<?> earlier = deferred.get(change.key);
+        if (earlier != null && !earlier.isDone()) {
+            deferred.put(
+                    change.key,
+                    earlier.handle((result, failure) -> recorded.get()).thenCompose(stage -> stage));
+        } else if (change.key.isReminder() && isTimeInDoubt()) {
+            deferred.put(change.key, recorded.get().toCompletableFuture());
+        } else {
+            recorded.get();
+        }
         return change;
     }
 
@@ -153,11 +179,25 @@ final class DeployedApplication extends SimApplication {
         open.put(command, answer);
         protocols.later(node, incarnation, Duration.ZERO, () -> protocols.inject(node, new NodeInput.Execute(command)));
         return answer.thenApply(given -> {
-            if (change != null && given.outcome() == CommandResult.Outcome.DONE) {
-                change.made(Math.min(change.calledAt, wallMillis()));
+            if (command instanceof CheckCommand) {
+                requested = change;
+            } else if (change != null && given.outcome() == CommandResult.Outcome.DONE) {
+                made(change);
             }
             return given;
         });
+    }
+
+    private void made(RecordedChange change) {
+        long at = Math.min(change.calledAt, earliestTime());
+        change.made(at, host.believedAhead == 0 ? at : RecordedChange.NEVER);
+        change.tick = cluster.now();
+        change.clockAhead = host.clockAhead;
+        change.believedAhead = host.believedAhead;
+    }
+
+    private long earliestTime() {
+        return protocols.trueMillis() + Math.min(0, host.believedAhead);
     }
 
     /** A cancel that has to wait is ordered just before the time of its call. */
@@ -165,7 +205,7 @@ final class DeployedApplication extends SimApplication {
     public CompletableFuture<Boolean> awaitSynchronized(long timeoutMillis) {
         RecordedChange change = Objects.requireNonNull(requested, "only a cancel waits");
         requested = null;
-        change.calledAt = wallMillis() - 1;
+        change.calledAt = earliestTime() - 1;
         CompletableFuture<Boolean> result = new CompletableFuture<>();
         poll(change, now() + timeoutMillis, result);
         return result;

@@ -24,8 +24,33 @@ final class DeployedNode {
     /** Virtual time; -1 while it is not paused. */
     long pausedAt = -1;
 
-    /** By the wall clocks, when it first went down since it last ran beside a peer for a while; 0 if it did not. */
+    /** The true time at which it first went down or was paused since it last ran beside a peer for a while; 0 if it did not. */
     long downSince;
+
+    /** The true time at which it last stopped running. */
+    long awaySince;
+
+    /** Whether its pause is that of a suspended machine, whose monotonic clock stands still. */
+    boolean suspended;
+
+    /** By how many milliseconds its clock is ahead. */
+    long clockAhead;
+
+    /** How much of that it may believe, also for a while after the correction. */
+    long believedAhead;
+
+    /** A peer has had the time to confirm its writes until this virtual time. */
+    long confirmedUntil = -1;
+
+    /** The changes of which all its peers were informed when it made its first copy. */
+    Set<RecordedChange> inherited = Set.of();
+
+    /** The same until that copy is complete; null before its first start. */
+    @Nullable
+    Set<RecordedChange> inheriting;
+
+    /** Whether its last hand-over reported success. */
+    boolean handedOver;
 
     boolean leaving;
 
@@ -38,7 +63,7 @@ final class DeployedNode {
     /** What it must have when it first reports that. */
     Set<RecordedChange> expected = Set.of();
 
-    /** The reminders that it must not fire, since it woke from a pause. */
+    /** The ends of reminders that it must know before it fires any, since it started or woke from a pause. */
     Set<RecordedChange> over = Set.of();
 
     /** The peers that it could reach when it was paused. Without any, it was in a network partition of its own. */
@@ -76,7 +101,8 @@ final class DeployedNode {
                 && other.serves()
                 && !other.leaving
                 && other.cluster == cluster
-                && other.side == side;
+                && other.side == side
+                && Math.abs(other.clockAhead - clockAhead) <= SimSettings.MAX_CLOCK_DIFFERENCE;
     }
 
     DeployedApplication application() {

@@ -6,6 +6,7 @@ import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
 import io.barrel.p2p.internal.protocol.replica.StateCommand;
 import io.barrel.p2p.internal.protocol.replica.StateNotice;
+import io.barrel.p2p.internal.protocol.replica.SyncNotice;
 import io.barrel.p2p.internal.protocol.replica.SyncOutput;
 import io.barrel.p2p.test.Violation.Kind;
 import java.time.Duration;
@@ -26,6 +27,9 @@ final class Deployment implements SimProtocols.Listener {
     /** A sweep, and two comparisons with a random neighbour. */
     static final long SWEEP_MILLIS = 62_000;
 
+    /** A node waits 30 s for others to confirm a step of its clock. */
+    private static final long CORRECTION_MILLIS = 35_000;
+
     private static final long TIMEOUT_MILLIS = 300_000;
     private static final long POLL_MILLIS = 20;
 
@@ -34,6 +38,7 @@ final class Deployment implements SimProtocols.Listener {
     private final AcknowledgedHistory record = new AcknowledgedHistory();
     private final List<DeployedNode> nodes = new ArrayList<>();
     private final DeploymentChecker checker;
+    private final DeploymentCosts costs;
     private final List<String> trace = new ArrayList<>();
     private final boolean handlers;
     private final boolean staticContacts;
@@ -46,9 +51,15 @@ final class Deployment implements SimProtocols.Listener {
      * @param staticContacts whether contacts include nodes that are down, as a static list does and DNS does not
      */
     Deployment(long seed, boolean handlers, boolean staticContacts) {
-        this.cluster = SimCluster.of(NAMES).seed(seed).icmp(seed % 3 != 0).fullStack(SimSettings.DEFAULT);
+        this(seed, handlers, staticContacts, NAMES);
+    }
+
+    /** The same with that many names. */
+    Deployment(long seed, boolean handlers, boolean staticContacts, int names) {
+        this.cluster = SimCluster.of(names).seed(seed).icmp(seed % 3 != 0).fullStack(SimSettings.DEFAULT);
         this.protocols = cluster.protocols();
         this.checker = new DeploymentChecker(cluster, record, nodes);
+        this.costs = new DeploymentCosts(cluster, record);
         this.handlers = handlers;
         this.staticContacts = staticContacts;
         protocols.listen(this);
@@ -56,6 +67,19 @@ final class Deployment implements SimProtocols.Listener {
 
     AcknowledgedHistory record() {
         return record;
+    }
+
+    DeploymentChecker checker() {
+        return checker;
+    }
+
+    DeploymentCosts costs() {
+        return costs;
+    }
+
+    /** Gives the nodes that start from now on so many bytes for maps and reminders. */
+    void limitHeap(long bytes) {
+        protocols.dataBytes(bytes);
     }
 
     List<DeployedNode> nodes(Predicate<DeployedNode> which) {
@@ -78,12 +102,12 @@ final class Deployment implements SimProtocols.Listener {
 
     /** A node with an empty disk that is not started yet, with the first free name from this one on. */
     DeployedNode create(int ofCluster, int name) {
-        int index = name % NAMES;
+        int index = name % cluster.size();
         if (nodes.stream().anyMatch(node -> node.index == index)) {
             return create(ofCluster, name + 1);
         }
         DeployedNode node = new DeployedNode(record.newDisk(index), ofCluster);
-        protocols.disk(index).observe(node.disk::written);
+        protocols.disk(index).observe(change -> node.disk.written(change, wall()));
         cluster.slow(node(index), Duration.ZERO);
         nodes.add(node);
         partition();
@@ -96,9 +120,10 @@ final class Deployment implements SimProtocols.Listener {
         discover(starting);
         for (DeployedNode node : starting) {
             cluster.start(node(node.index));
-            node.application = new DeployedApplication(cluster, record, node.disk);
+            node.application = new DeployedApplication(cluster, record, node);
             node.ready = false;
             node.woken = false;
+            node.handedOver = false;
             if (handlers) {
                 node.application().handle((change, at) -> checker.fired(node, change, at));
             }
@@ -147,16 +172,17 @@ final class Deployment implements SimProtocols.Listener {
         addToTrace("stop " + stopping);
         checker.disturbed();
         stopping.forEach(this::beginLeaving);
-        List<DiskHistory> besidePeer = stopping.stream()
-                .filter(checker::isBesidePeer)
-                .map(node -> node.disk)
-                .toList();
+        List<DeployedNode> besidePeer =
+                stopping.stream().filter(checker::isBesidePeer).toList();
         stopping.forEach(node -> cluster.stop(node(node.index)));
         if (!await(() -> stopping.stream().noneMatch(node -> cluster.isUp(node.index)))) {
             violations().add(new Violation(Kind.NEVER_STOPPED, "one of " + stopping));
         }
         stopping.forEach(this::ended);
-        record.handedOver(besidePeer);
+        record.handedOver(stopping.stream()
+                .filter(node -> node.handedOver || besidePeer.contains(node))
+                .map(node -> node.disk)
+                .toList());
     }
 
     void kill(DeployedNode node) {
@@ -168,7 +194,8 @@ final class Deployment implements SimProtocols.Listener {
 
     private void ended(DeployedNode node) {
         node.application = null;
-        checker.ended(node);
+        checker.away(node);
+        node.suspended = false;
         node.leaving = false;
         node.pausedAt = -1;
         discover(List.of());
@@ -186,9 +213,18 @@ final class Deployment implements SimProtocols.Listener {
     void pause(DeployedNode node) {
         addToTrace("pause " + node);
         checker.disturbed();
+        checker.away(node);
         node.pausedAt = cluster.now();
         checker.pauses(node);
         cluster.pause(node(node.index));
+    }
+
+    /** Suspends the machine of a node, until it is {@linkplain #resume resumed}. */
+    void suspend(DeployedNode node) {
+        pause(node);
+        addToTrace("suspend " + node);
+        node.suspended = true;
+        protocols.suspend(node.index);
     }
 
     void resume(DeployedNode node) {
@@ -198,7 +234,12 @@ final class Deployment implements SimProtocols.Listener {
         addToTrace("resume " + node);
         checker.disturbed();
         checker.resumes(node);
+        if (node.suspended) {
+            protocols.shiftMonotonicClock(node.index, node.pausedAt - cluster.now());
+        }
+        node.suspended = false;
         node.pausedAt = -1;
+        checker.returned(node);
         cluster.resume(node(node.index));
     }
 
@@ -208,6 +249,7 @@ final class Deployment implements SimProtocols.Listener {
         checker.disturbed();
         sides++;
         group.forEach(node -> node.side = sides);
+        checker.regrouped();
         partition();
     }
 
@@ -232,6 +274,7 @@ final class Deployment implements SimProtocols.Listener {
         sides = 0;
         nodes.forEach(node -> node.side = 0);
         cluster.heal();
+        checker.regrouped();
     }
 
     /** From now on a node needs this long for each input. */
@@ -251,6 +294,7 @@ final class Deployment implements SimProtocols.Listener {
         List<DeployedNode> contacts = nodes(node -> node.cluster == 0 && node.serves());
         checker.healed();
         foreign.forEach(node -> node.cluster = 0);
+        checker.regrouped();
         discover(List.of());
         for (DeployedNode node : foreign) {
             if (node.serves() && !contacts.isEmpty()) {
@@ -259,15 +303,69 @@ final class Deployment implements SimProtocols.Listener {
         }
     }
 
-    /** Sets all wall clocks forward. */
+    /** Sets all wall clocks forward, as if all machines had been suspended. */
     void jump(Duration time) {
         addToTrace("jump " + time);
+        checker.jumps(time.toMillis());
+        nodes.forEach(checker::recordDowntime);
         protocols.skip(time);
-        checker.jumped();
     }
 
-    private long wall() {
-        return protocols.wallMillis(0);
+    /** Lets a long time pass without simulating it. For the nodes that run it is no pause. */
+    void elapse(Duration time) {
+        addToTrace("elapse " + time);
+        checker.jumps(time.toMillis());
+        protocols.skip(time);
+        for (DeployedNode node : nodes) {
+            if (node.serves()) {
+                protocols.machine(node.index).clock().skip(time.toMillis());
+            } else if (node.isPaused() && !node.suspended) {
+                protocols.shiftMonotonicClock(node.index, time.toMillis());
+            }
+        }
+    }
+
+    /** Sets the clock of a node ahead, or behind if negative. It may believe it unless a neighbour contradicts it. */
+    void setClock(DeployedNode node, Duration ahead) {
+        boolean contradicted = node.serves()
+                && Math.abs(ahead.toMillis()) > SimSettings.MAX_CLOCK_DIFFERENCE
+                && nodes.stream()
+                        .anyMatch(peer -> node.reaches(peer)
+                                && cluster.hasActive(node.index, peer.index)
+                                && cluster.hasActive(peer.index, node.index));
+        addToTrace("clock of " + node + " " + ahead + (contradicted ? "" : ", believed"));
+        checker.disturbed();
+        node.clockAhead = ahead.toMillis();
+        if (!contradicted) {
+            node.believedAhead = node.clockAhead;
+            checker.recordDowntime(node);
+            checker.believed(node.believedAhead);
+        }
+        protocols.clock(node.index, ahead);
+    }
+
+    void correctClock(DeployedNode node) {
+        addToTrace("correct clock of " + node);
+        checker.disturbed();
+        checker.believed(node.believedAhead);
+        node.clockAhead = 0;
+        protocols.clock(node.index, Duration.ZERO);
+        checker.healed();
+        checker.regrouped();
+    }
+
+    /** Gives a node the time to notice the correction of its clock. Later changes must win over all that it made. */
+    void awaitCorrection(DeployedNode node) {
+        advance(CORRECTION_MILLIS);
+        checker.believed(node.believedAhead);
+        node.believedAhead = 0;
+        record.changes().forEach(change -> change.madeUntil = Math.min(change.madeUntil, wall()));
+        advance(1);
+    }
+
+    /** The true time of day. */
+    long wall() {
+        return protocols.trueMillis();
     }
 
     /** Lets virtual time pass, and judges each node at the moment at which it is first synchronized. */
@@ -302,22 +400,35 @@ final class Deployment implements SimProtocols.Listener {
 
     /** Mends the network, starts every node that has a disk, waits until all is quiet, and returns what is wrong. */
     List<Violation> finish() {
+        mend();
+        verify();
+        return violations();
+    }
+
+    /** Ends all faults. */
+    void mend() {
         heal();
         nodes.forEach(this::resume);
         nodes.forEach(node -> cluster.slow(node(node.index), Duration.ZERO));
         merge();
         start(nodes(node -> !node.isUp()));
-        long begun = wall();
-        List<Violation> last;
-        do {
-            advance(SWEEP_MILLIS);
-            last = checker.verdict(begun);
-        } while (!last.isEmpty() && wall() - begun < TIMEOUT_MILLIS);
-        violations().addAll(last);
-        return violations();
     }
 
-    /** How much has happened, and how often an excuse was needed. */
+    /** Waits until all nodes, which must run and reach each other, are right and quiet; records it if they never are. */
+    void verify() {
+        long begun = wall();
+        List<Violation> last = new ArrayList<>();
+        do {
+            last.clear();
+            advance(SWEEP_MILLIS / 2);
+            last.addAll(costs.checkRest(() -> advance(SWEEP_MILLIS / 2)));
+            last.addAll(checker.verdict(begun));
+            nodes.forEach(node -> last.addAll(costs.checkHeap(node, begun)));
+        } while (!last.isEmpty() && wall() - begun < TIMEOUT_MILLIS);
+        violations().addAll(last);
+    }
+
+    /** How much has happened, and how often an exemption was needed. */
     DeploymentCounts counts() {
         return checker.counts();
     }
@@ -328,12 +439,18 @@ final class Deployment implements SimProtocols.Listener {
             DeployedNode node = nodes(any -> any.index == index).get(0);
             addToTrace(node + " sets " + aside.entries().size() + " aside");
             checker.setAside(node, aside.entries());
+        } else if (output.output() instanceof SyncOutput.Report report
+                && report.notice() instanceof SyncNotice.DroppedEarly) {
+            addToTrace("n" + index + " " + report.notice());
+            checker.earlyDropReported();
         }
     }
 
     @Override
     public void handedOver(int index, NodeOutput.HandedOver result) {
         addToTrace("n" + index + " " + result);
+        nodes(node -> node.index == index)
+                .forEach(node -> node.handedOver = result.outcome() == NodeOutput.HandedOver.Outcome.TAKEN);
     }
 
     @Override

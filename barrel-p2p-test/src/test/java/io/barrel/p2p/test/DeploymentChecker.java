@@ -8,9 +8,11 @@ import io.barrel.p2p.test.Violation.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Observes the nodes of a {@link Deployment}. Derives who could reach whom, and so what each node must hold according
@@ -27,21 +29,30 @@ final class DeploymentChecker {
     /** Long enough for the others to mark a node as dead. */
     private static final long LONG_PAUSE_MILLIS = 10_000;
 
+    /** Long enough for a peer to confirm a write. */
+    private static final long CONFIRM_MILLIS = 10_000;
+
     private final SimCluster cluster;
     private final AcknowledgedHistory record;
     private final List<DeployedNode> nodes;
     private final List<Violation> violations = new ArrayList<>();
-    private final Set<EntryName> cameBack = new HashSet<>();
+    private final OutdatedCopies outdated;
     private long disturbedAt;
     private long healedAt = -Deployment.SWEEP_MILLIS;
     private int fired;
-    private int setAside;
+    private long jumpedAt = -Deployment.SWEEP_MILLIS;
+    private boolean earlyDropReported;
+    private @Nullable String crowded;
+
+    /** No node may have a later horizon, unless the retention allows it. */
+    private long earlyHorizon;
 
     /** The list of nodes is that of the deployment, which changes it. */
     DeploymentChecker(SimCluster cluster, AcknowledgedHistory record, List<DeployedNode> nodes) {
         this.cluster = cluster;
         this.record = record;
         this.nodes = nodes;
+        this.outdated = new OutdatedCopies(cluster, record, nodes);
     }
 
     /** What has been found so far; the caller may add to it. */
@@ -53,25 +64,42 @@ final class DeploymentChecker {
         return nodes.stream().filter(node::reaches).toList();
     }
 
-    private DeployedNode of(DiskHistory disk) {
-        return nodes.stream()
-                .filter(node -> node.index == disk.node)
-                .findFirst()
-                .orElseThrow();
-    }
-
     private long wall() {
-        return cluster.protocols().wallMillis(0);
+        return cluster.protocols().trueMillis();
     }
 
     /** Peers may be out of reach from now on: a node that starts or wakes need not get what they have. */
     void disturbed() {
         forgetDowntimes();
+        confirmWrites();
         disturbedAt = cluster.now();
         for (DeployedNode node : nodes) {
             node.expected = Set.of();
             node.over = Set.of();
+            node.inheriting = node.inheriting == null ? null : Set.of();
         }
+    }
+
+    private void confirmWrites() {
+        long until = cluster.now() - CONFIRM_MILLIS;
+        for (DeployedNode node : nodes) {
+            if (until >= Math.max(disturbedAt, Math.max(jumpedAt, healedAt) + Deployment.SWEEP_MILLIS)
+                    && node.serves()
+                    && !peers(node).isEmpty()) {
+                node.confirmedUntil = until;
+            }
+        }
+    }
+
+    /** Nodes may reach others than before. */
+    void regrouped() {
+        outdated.review();
+    }
+
+    /** A node runs again. */
+    void returned(DeployedNode node) {
+        outdated.returns(node);
+        regrouped();
     }
 
     /** Nodes that were apart can reach each other from now on. */
@@ -122,10 +150,21 @@ final class DeploymentChecker {
                 node.expected.add(change);
             }
         }
+        node.inheriting = node.inheriting != null || sources.isEmpty()
+                ? Set.of()
+                : record.changes().stream()
+                        .filter(end -> end.outlived != null
+                                && peers.stream().allMatch(peer -> OutdatedCopies.isInformed(peer, end)))
+                        .collect(Collectors.toSet());
+        node.over = sources.isEmpty() ? Set.of() : overFor(sources);
+        returned(node);
     }
 
     /** A node reports for the first time since its start that it is synchronized. */
     void ready(DeployedNode node) {
+        if (node.inherited.isEmpty()) {
+            node.inherited = Objects.requireNonNull(node.inheriting);
+        }
         check(node, node.expected::contains, 0).stream()
                 .limit(1)
                 .forEach(found -> violations.add(new Violation(Kind.SYNCHRONIZED_EARLY, found.detail())));
@@ -143,9 +182,16 @@ final class DeploymentChecker {
         return !node.strangers.containsAll(peers(node));
     }
 
-    /** The process of a node has ended. */
-    void ended(DeployedNode node) {
-        node.downSince = node.downSince == 0 ? wall() : node.downSince;
+    /** A node is about to stop running, or has just stopped. */
+    void away(DeployedNode node) {
+        node.awaySince = node.isPaused() ? node.awaySince : wall();
+        recordDowntime(node);
+    }
+
+    /** A node cannot tell a step of its clock from a suspension. */
+    void recordDowntime(DeployedNode node) {
+        long since = wall() + Math.min(0, node.believedAhead);
+        node.downSince = node.downSince == 0 ? since : Math.min(since, node.downSince);
     }
 
     /** A node is about to be paused. */
@@ -165,44 +211,94 @@ final class DeploymentChecker {
         node.woken = cluster.now() - node.pausedAt >= LONG_PAUSE_MILLIS
                 && peers.stream().anyMatch(node.peersAtPause::contains);
         if (node.woken && !node.aloneAtPause) {
-            node.over = record.changes().stream()
-                    .filter(change -> change.key.isReminder() && change.value != null && isOver(change, peers))
-                    .collect(Collectors.toSet());
+            node.over = overFor(peers);
         }
     }
 
-    private boolean isOver(RecordedChange reminder, List<DeployedNode> peers) {
-        return record.history(reminder.key).stream()
-                .filter(end -> end.madeAt >= reminder.madeAt && end.acknowledged && end.endsAt != RecordedChange.NEVER)
-                .filter(end -> end.outlived == null)
-                .anyMatch(end -> peers.stream()
-                        .allMatch(
-                                peer -> peer.disk.had(end) && peer.application().read(reminder.key) == null));
+    /** The removals and firings that have ended a reminder on all these nodes. */
+    private Set<RecordedChange> overFor(List<DeployedNode> peers) {
+        return record.changes().stream()
+                .filter(end -> end.key.isReminder() && end.value == null && end.acknowledged)
+                .filter(end -> peers.stream()
+                        .allMatch(peer -> OutdatedCopies.isInformed(peer, end)
+                                && peer.application().read(end.key) == null))
+                .collect(Collectors.toSet());
     }
 
     /** A node has decided at that virtual time to fire a reminder. */
     void fired(DeployedNode node, RecordedChange reminder, long at) {
         fired++;
-        if (at >= node.resumedAt && node.over.contains(reminder)) {
-            violations.add(new Violation(Kind.FIRED_AFTER_PAUSE, node + " fired " + reminder + " at " + at));
+        String what = node + " fired " + reminder + " at " + at;
+        long early = reminder.dueAt - wall();
+        if (early > Math.max(0, node.believedAhead) - Math.min(0, reminder.believedAhead)
+                && reminder.dueAt > reminder.believedTime) {
+            violations.add(new Violation(Kind.FIRED_EARLY, what + ", " + early + " ms early"));
+        } else if (early > 0) {
+            record.exempt(Exemption.DUE_BY_CLOCK, reminder);
+        }
+        for (RecordedChange end : record.history(reminder.key)) {
+            boolean known = node.over.contains(end) || (end.value == null && node.disk.had(end));
+            if (at >= node.resumedAt && known && end.supersedes(reminder) && !record.exemptReturn(reminder, end)) {
+                violations.add(new Violation(Kind.FIRED_AGAIN, what + " after " + end));
+            }
         }
     }
 
-    /** All wall clocks were set forward. */
-    void jumped() {
+    /** All wall clocks are about to be set forward by that much. */
+    void jumps(long millis) {
         forgetDowntimes();
-        record.passRetention(
-                wall() - RETENTION_MILLIS + BETWEEN_JUMPS_MILLIS,
-                (one, other) -> isStable() && of(one).serves() && of(one).reaches(of(other)),
-                disk -> of(disk).isPaused());
+        confirmWrites();
+        jumpedAt = cluster.now();
+        reaches(wall() + millis);
     }
 
-    /** No horizon is later than the retention, so only a downtime that began before it allows this. */
+    private void reaches(long time) {
+        long soon = time + BETWEEN_JUMPS_MILLIS;
+        outdated.mayDrop(
+                end -> Math.min(end.endsAt, end.calledAt) <= soon && end.retainedFrom() <= soon - RETENTION_MILLIS,
+                isStable(),
+                false);
+    }
+
+    /** A node may have acted on a clock that is so far ahead, until now. */
+    void believed(long ahead) {
+        record.changes().forEach(change -> change.believedTime = Math.max(change.believedTime, wall() + ahead));
+        if (ahead > BETWEEN_JUMPS_MILLIS) {
+            earlyHorizon = Math.max(earlyHorizon, wall() + Math.min(0, ahead - RETENTION_MILLIS));
+            reaches(wall() + ahead);
+        }
+    }
+
+    /** A node reports that it has dropped tombstones for lack of room. */
+    void earlyDropReported() {
+        earlyDropReported = true;
+        dropEarly();
+    }
+
+    /** A map has just got more tombstones than their own part of the heap takes. */
+    void purged() {
+        earlyHorizon = wall();
+    }
+
+    /** The tombstones of that map, and of no other, may go early from now on, but not silently. */
+    void mayDropEarly(String map) {
+        crowded = map;
+        dropEarly();
+    }
+
+    private void dropEarly() {
+        if (earlyDropReported) {
+            outdated.mayDrop(end -> end.value == null && end.key.space().equals(crowded), isStable(), true);
+        }
+    }
+
+    /** Only a downtime that began before the latest possible horizon allows this. */
     void setAside(DeployedNode node, List<ReplicaEntry> entries) {
-        boolean wasDown = node.downSince != 0 && node.downSince < wall() - RETENTION_MILLIS;
+        long horizon = Math.max(earlyHorizon, wall() - RETENTION_MILLIS);
+        boolean wasDown = node.downSince != 0 && node.downSince < horizon;
         for (ReplicaEntry entry : entries) {
-            setAside++;
             EntryName key = DiskHistory.key(entry.key().toStringUtf8());
+            record.exempt(Exemption.SET_ASIDE, key);
             if (!record.setAside(node.disk, key) || !wasDown) {
                 String why = wasDown ? ", which no other node ever had" : " without a long downtime";
                 violations.add(new Violation(Kind.SET_ASIDE, node + " set " + key + " aside" + why));
@@ -226,22 +322,21 @@ final class DeploymentChecker {
     }
 
     private List<Violation> check(DeployedNode node, Predicate<RecordedChange> binding, long expiredBefore) {
-        return record.check(node.application()::read, binding, wall(), expiredBefore, cameBack).stream()
+        return record
+                .check(node.application()::read, binding, wall() + Math.max(0, node.believedAhead), expiredBefore)
+                .stream()
                 .map(found -> new Violation(found.kind(), node + " " + found.detail()))
                 .toList();
     }
 
     DeploymentCounts counts() {
-        List<RecordedChange> acknowledged =
-                record.changes().stream().filter(change -> change.acknowledged).toList();
+        List<RecordedChange> acknowledged = record.changes().stream()
+                .filter(change -> change.acknowledged && change.finishes == null)
+                .toList();
+        acknowledged.stream()
+                .filter(change -> !record.isBinding(change))
+                .forEach(change -> record.exempt(Exemption.LAST_COPY_GONE, change));
         return new DeploymentCounts(
-                acknowledged.size(),
-                fired,
-                acknowledged.stream()
-                        .filter(change -> !record.isBinding(change))
-                        .count(),
-                cameBack.size(),
-                setAside,
-                cluster.handled());
+                acknowledged.size(), fired, outdated.returned(), cluster.handled(), record.exemptions());
     }
 }

@@ -1,26 +1,30 @@
 package io.barrel.p2p.test;
 
+import java.util.EnumMap;
+import java.util.Map;
+
 /**
- * How much has happened in simulated deployments, and how often an excuse applied.
+ * How much has happened in simulated deployments.
  *
  * @param acknowledged changes
  * @param fired reminders
- * @param destroyed acknowledged changes whose disks were all destroyed or set aside
- * @param cameBack removed keys that came back with a copy that was apart for longer than the retention
- * @param setAside entries that a node set aside after a downtime longer than the retention
+ * @param returned removed entries with which a node returned after their retention
  * @param inputs of all nodes
+ * @param exemptions how many changes or entries needed each
  */
-record DeploymentCounts(long acknowledged, long fired, long destroyed, long cameBack, long setAside, long inputs) {
+record DeploymentCounts(long acknowledged, long fired, long returned, long inputs, Map<Exemption, Integer> exemptions) {
 
-    static final DeploymentCounts NONE = new DeploymentCounts(0, 0, 0, 0, 0, 0);
+    static final DeploymentCounts NONE = new DeploymentCounts(0, 0, 0, 0, Map.of());
 
     DeploymentCounts plus(DeploymentCounts other) {
+        Map<Exemption, Integer> sums = new EnumMap<>(Exemption.class);
+        sums.putAll(exemptions);
+        other.exemptions.forEach((exemption, count) -> sums.merge(exemption, count, Integer::sum));
         return new DeploymentCounts(
                 acknowledged + other.acknowledged,
                 fired + other.fired,
-                destroyed + other.destroyed,
-                cameBack + other.cameBack,
-                setAside + other.setAside,
-                inputs + other.inputs);
+                returned + other.returned,
+                inputs + other.inputs,
+                sums);
     }
 }

@@ -68,12 +68,37 @@ final class DeploymentRequests {
                 .toList();
     }
 
+    /** Lasting values, and reminders that are due in that time. */
+    List<EntryName> lasting(DeployedNode node, Duration due) {
+        List<RecordedChange> writes = SPACES.stream()
+                .map(this::newKey)
+                .map(key -> node.application().write(key, key.isReminder() ? due : null))
+                .toList();
+        writes.forEach(this::addToTrace);
+        writes.forEach(this::awaitAcknowledgement);
+        return writes.stream().map(write -> write.key).toList();
+    }
+
+    /** Removes most of these keys, and overwrites some. */
+    void change(DeployedNode node, List<EntryName> keys) {
+        for (EntryName key : keys) {
+            int what = random.nextInt(5);
+            if (what > 0) {
+                addToTrace(
+                        what == 1
+                                ? node.application().write(key, null)
+                                : node.application().remove(key));
+            }
+        }
+        deployment.advance(1_000);
+    }
+
     void clear(DeployedNode node) {
         addToTrace(node.application().remove(new EntryName(CLEARED, "")));
         deployment.advance(1);
     }
 
-    private void awaitAcknowledgement(RecordedChange change) {
+    void awaitAcknowledgement(RecordedChange change) {
         if (!deployment.await(() -> change.acknowledged)) {
             throw new IllegalStateException("A node that runs has not acknowledged " + change);
         }
@@ -84,7 +109,7 @@ final class DeploymentRequests {
                 + " on n" + change.origin.node);
     }
 
-    private EntryName newKey(String space) {
+    EntryName newKey(String space) {
         return new EntryName(space, "k" + deployment.record().keys().size());
     }
 
@@ -99,7 +124,9 @@ final class DeploymentRequests {
 
     /** One of the latest keys, or any. */
     private EntryName oldKey() {
-        List<EntryName> keys = deployment.record().keys();
+        List<EntryName> keys = deployment.record().keys().stream()
+                .filter(key -> SPACES.contains(key.space()))
+                .toList();
         if (keys.isEmpty()) {
             return newKey(any(SPACES));
         }

@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -37,21 +38,31 @@ final class DeploymentScenario {
         HEAL,
         SLOW,
         FOREIGN_NODE,
-        MERGE
+        MERGE,
+        WRONG_CLOCK,
+        LATE_RETURN,
+        REUSED_KEYS,
+        PURGE,
+        ROLLOUTS
     }
 
     record Step(Action action, long seed) {}
 
     private final Deployment deployment;
-    private final List<Violation> violations = new ArrayList<>();
+    private final List<Violation> violations;
     private SplittableRandom random;
     private DeploymentRequests requests;
 
     /** Plays the steps of a seed, or some of them. */
     DeploymentScenario(long seed, List<Step> steps) {
         random = new SplittableRandom(~seed);
-        deployment = new Deployment(seed, hasHandlers(seed), random.nextInt(4) == 0);
+        deployment = new Deployment(
+                seed, hasHandlers(seed), random.nextInt(4) == 0, Deployment.NAMES + DeploymentIncidents.NEW_PODS);
+        if (hasSmallHeaps(seed)) {
+            deployment.limitHeap(DeploymentIncidents.SMALL_HEAP_BYTES);
+        }
         requests = new DeploymentRequests(deployment, random);
+        violations = deployment.violations();
         try {
             deployment.awaitReady(startNew(0, any(List.of(1, 2, 2, 3, 3, 3))));
             for (Step step : steps) {
@@ -60,7 +71,7 @@ final class DeploymentScenario {
                 play(step.action());
                 rest(step.action());
             }
-            violations.addAll(deployment.finish());
+            deployment.finish();
         } catch (RuntimeException e) {
             violations.add(new Violation(Violation.Kind.DEFECT, e + " at " + List.of(e.getStackTrace())));
         }
@@ -71,11 +82,15 @@ final class DeploymentScenario {
         return seed % 8 == 0;
     }
 
+    private static boolean hasSmallHeaps(long seed) {
+        return seed % 11 == 0;
+    }
+
     static List<Step> steps(long seed) {
         SplittableRandom random = new SplittableRandom(seed).split();
         List<Action> actions = new ArrayList<>();
         int oneIn = random.nextInt(2, 8);
-        for (Action action : Action.values()) {
+        for (Action action : EnumSet.range(Action.REQUESTS, Action.MERGE)) {
             if (action != Action.MANY_ENTRIES && random.nextInt(oneIn) == 0) {
                 actions.add(action);
             }
@@ -85,7 +100,7 @@ final class DeploymentScenario {
             actions.add(random.nextBoolean() ? Action.PAUSE : Action.PARTITION);
         }
         List<Step> steps = new ArrayList<>();
-        if (random.nextInt(25) == 0) {
+        if (random.nextInt(25) == 0 && !hasSmallHeaps(seed)) {
             // Many entries are at risk when nodes of different speeds load or fetch them all.
             steps.add(new Step(Action.MANY_ENTRIES, random.nextLong()));
             steps.add(new Step(Action.SLOW, random.nextLong()));
@@ -96,7 +111,29 @@ final class DeploymentScenario {
             boolean jump = actions.isEmpty() || random.nextInt(4) == 0;
             steps.add(new Step(jump ? Action.JUMP : actions.get(random.nextInt(actions.size())), random.nextLong()));
         }
+        addIncidents(seed, steps, random);
         return steps;
+    }
+
+    /** These steps are expensive, so a seed has each at most once. */
+    private static void addIncidents(long seed, List<Step> steps, SplittableRandom random) {
+        Consumer<Action> add =
+                action -> steps.add(random.nextInt(steps.size() + 1), new Step(action, random.nextLong()));
+        if (random.nextInt(hasHandlers(seed) ? 2 : 4) == 0) {
+            add.accept(Action.WRONG_CLOCK);
+        }
+        if (random.nextInt(4) == 0) {
+            add.accept(Action.LATE_RETURN);
+        }
+        if (random.nextInt(16) == 0) {
+            add.accept(Action.REUSED_KEYS);
+        }
+        if (hasSmallHeaps(seed) && random.nextBoolean()) {
+            add.accept(Action.PURGE);
+        }
+        if (hasHandlers(seed) && random.nextInt(16) == 0) {
+            steps.add(0, new Step(Action.ROLLOUTS, random.nextLong()));
+        }
     }
 
     /** Leaves out steps for as long as a violation of this kind remains. */
@@ -133,6 +170,7 @@ final class DeploymentScenario {
             recover();
             return;
         }
+        DeploymentIncidents incidents = new DeploymentIncidents(deployment, random);
         switch (action) {
             case REQUESTS -> requests.some(serving);
             case MANY_ENTRIES -> requests.many(any(serving));
@@ -154,6 +192,11 @@ final class DeploymentScenario {
             case SLOW -> deployment.slow(any(serving), random.nextInt(5, 60));
             case FOREIGN_NODE -> ifBelowMaxNodes(() -> startNew(1, 1));
             case MERGE -> merge();
+            case WRONG_CLOCK -> incidents.wrongClock(any(serving));
+            case LATE_RETURN -> incidents.lateReturn(any(serving));
+            case REUSED_KEYS -> incidents.reuseKeys(any(serving));
+            case PURGE -> incidents.purge();
+            case ROLLOUTS -> incidents.rollouts();
         }
     }
 
@@ -195,13 +238,17 @@ final class DeploymentScenario {
     }
 
     private void jump() {
-        deployment.jump(
-                switch (random.nextInt(6)) {
-                    case 0 -> Duration.ofMinutes(random.nextInt(2, 60));
-                    case 1, 2 -> Duration.ofHours(random.nextInt(1, 30));
-                    case 3 -> Duration.ofDays(random.nextInt(2, 10));
-                    default -> Duration.ofDays(7L * random.nextInt(2, 6));
-                });
+        Duration time = switch (random.nextInt(6)) {
+            case 0 -> Duration.ofMinutes(random.nextInt(2, 60));
+            case 1, 2 -> Duration.ofHours(random.nextInt(1, 30));
+            case 3 -> Duration.ofDays(random.nextInt(2, 10));
+            default -> Duration.ofDays(7L * random.nextInt(2, 6));
+        };
+        if (random.nextInt(3) == 0) {
+            deployment.jump(time);
+        } else {
+            deployment.elapse(time);
+        }
         deployment.advance(random.nextInt(3) == 0 ? random.nextInt(3_000) : Deployment.SWEEP_MILLIS);
     }
 
@@ -307,6 +354,8 @@ final class DeploymentScenario {
     private void pauseOrResume(DeployedNode node) {
         if (node.isPaused()) {
             deployment.resume(node);
+        } else if (node.isUp() && random.nextBoolean()) {
+            deployment.suspend(node);
         } else if (node.isUp()) {
             deployment.pause(node);
         }

@@ -4,14 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays 100 seeds of the {@link DeploymentScenario}, or those chosen as {@link DeploymentSeeds} describes. */
 @Tag("long")
 @Tag("seeds")
 class DeploymentScenarioTests {
 
+    @ParameterizedTest
+    @ValueSource(longs = {80, 124, 131, 171, 264, 368, 379})
+    void seedThatOnceFailedPasses(long seed) {
+        assertThat(new DeploymentScenario(seed, DeploymentScenario.steps(seed)).violations())
+                .isEmpty();
+    }
+
     @Test
-    void nothingAcknowledgedIsLost() {
+    void everyGuaranteeHolds() {
         DeploymentSeeds seeds = new DeploymentSeeds();
 
         assertThat(seeds.playChosen()).isEmpty();

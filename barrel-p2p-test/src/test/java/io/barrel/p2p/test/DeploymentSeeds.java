@@ -68,8 +68,13 @@ final class DeploymentSeeds {
         }
         List<Kind> kinds =
                 Arrays.stream(Kind.values()).filter(scenario::violates).toList();
-        String failure =
-                "seed " + seed + " " + kinds + ", " + violations.size() + " in all, first " + violations.get(0);
+        String failure = "seed " + seed + ", " + violations.size() + " in all: "
+                + kinds.stream()
+                        .flatMap(kind -> violations.stream()
+                                .filter(found -> found.kind() == kind)
+                                .limit(1))
+                        .map(Violation::toString)
+                        .collect(Collectors.joining("; "));
         failures.add(failure);
         System.out.println(failure);
         String chosen =

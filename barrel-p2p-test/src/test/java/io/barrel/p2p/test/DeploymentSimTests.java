@@ -94,7 +94,7 @@ class DeploymentSimTests {
         RecordedChange ordinary =
                 nodes.get(2).application().write(new EntryName(EntryName.REMINDERS, "ordinary"), Duration.ofSeconds(5));
         deployment.advance(30_000);
-        assertThat(ordinary.endsAt).as("when it fired").isNotEqualTo(RecordedChange.NEVER);
+        assertThat(deployment.record().changes()).anyMatch(change -> change.finishes == ordinary);
         deployment.jump(Duration.ofMinutes(30));
         deployment.advance(Deployment.SWEEP_MILLIS);
 

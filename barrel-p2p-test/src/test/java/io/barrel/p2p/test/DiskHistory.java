@@ -4,6 +4,8 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.internal.protocol.replica.ReplicaPolicy;
+import io.barrel.p2p.internal.state.map.MapsReplica;
+import io.barrel.p2p.internal.state.task.ScheduleCodec;
 import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +20,9 @@ final class DiskHistory {
     private final Map<EntryName, Long> latest = new HashMap<>();
     private final Map<EntryName, Long> deleted = new HashMap<>();
     private final Map<EntryName, Long> setAside = new HashMap<>();
+    private final Map<EntryName, Long> endedReminders = new HashMap<>();
+    private long mapsLineage;
+    private long remindersLineage;
 
     DiskHistory(int node) {
         this.node = node;
@@ -29,14 +34,31 @@ final class DiskHistory {
         return new EntryName(ofEntry.substring(0, Math.max(0, end)), ofEntry.substring(end + 1));
     }
 
-    void written(NodeOutput.Persist change) {
+    /** A change is written at that true time, so it was made no later, whatever its timestamp says. */
+    void written(NodeOutput.Persist change, long now) {
         EntryName key = key(change.key().toStringUtf8());
         ReplicaEntry entry = change.entry();
         if (entry == null) {
             deleted.put(key, latest.getOrDefault(key, 0L));
-        } else {
-            got(key, HybridClock.millis(ReplicaPolicy.timestamp(entry.version(), 0)));
+            return;
         }
+        long first = ReplicaPolicy.timestamp(entry.version(), 0);
+        if (!change.key().isEmpty()) {
+            long madeAt = Math.min(HybridClock.millis(first), now);
+            got(key, madeAt);
+            if (key.isReminder() && ScheduleCodec.forgottenFrom(entry) != 0) {
+                endedReminders.merge(key, madeAt, Math::max);
+            }
+        } else if (change.stateName().equals(MapsReplica.NAME)) {
+            mapsLineage = first;
+        } else if (change.stateName().equals(ScheduleCodec.REPLICA)) {
+            remindersLineage = first;
+        }
+    }
+
+    /** The lineage of the copy to which a key belongs; 0 if none is on disk. */
+    long lineage(EntryName key) {
+        return key.isReminder() ? remindersLineage : mapsLineage;
     }
 
     void got(EntryName key, long madeAt) {
@@ -45,7 +67,9 @@ final class DiskHistory {
 
     /** Whether it got this change or one that replaces it. */
     boolean had(RecordedChange change) {
-        return had(change.key, change.madeAt);
+        return change.finishes == null
+                ? had(change.key, change.madeAt)
+                : endedReminders.getOrDefault(change.key, 0L) >= change.madeAt;
     }
 
     boolean had(EntryName key, long madeAt) {

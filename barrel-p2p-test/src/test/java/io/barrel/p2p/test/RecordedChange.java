@@ -1,11 +1,11 @@
 package io.barrel.p2p.test;
 
+import io.barrel.p2p.test.RecordedChange.EntryName;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One write, removal, {@code clear}, schedule or cancel, as its caller saw it. Times are those of the wall clocks. */
+/** One write, removal, {@code clear}, schedule, cancel or firing, as the application saw it. Times are true times of day. */
 final class RecordedChange {
 
     static final long NEVER = Long.MAX_VALUE;
@@ -28,6 +28,27 @@ final class RecordedChange {
     /** When the node carried it out. Of two changes of a key the later one wins. */
     long madeAt = NEVER;
 
+    /** The same, unless a wrong clock may have stamped it: then it is ordered anywhere between the two. */
+    long madeUntil = NEVER;
+
+    /** The virtual time at which it was made. */
+    long tick;
+
+    /** By how much the clock of its node was ahead, and how much of that the node was allowed to believe. */
+    long clockAhead;
+
+    long believedAhead;
+
+    /** The latest time that a node was allowed to believe while it existed. */
+    long believedTime;
+
+    /** When its reminder is due. */
+    long dueAt = NEVER;
+
+    /** If it is a firing, the change that scheduled the reminder. */
+    @Nullable
+    RecordedChange finishes;
+
     /** From when on it leaves its key without a value: at once, by its time to live, or because its reminder fired. */
     long endsAt = NEVER;
 
@@ -36,9 +57,9 @@ final class RecordedChange {
     /** Its last copy was on a node that stopped in order beside a reachable peer, so no destroyed disk excuses its loss. */
     boolean owed;
 
-    /** Null until its tombstone is older than the retention; then the keys of which a copy that was apart had an older value. */
+    /** Null while its tombstone must be kept; then the keys that may have an older value again, with the reason. */
     @Nullable
-    Set<EntryName> outlived;
+    Map<EntryName, Exemption> outlived;
 
     RecordedChange(EntryName key, @Nullable String value, DiskHistory origin) {
         this.key = key;
@@ -62,27 +83,32 @@ final class RecordedChange {
 
         @Override
         public String toString() {
-            return space + "/" + name;
+            return space + "/" + name.replace("_", "");
         }
     }
 
-    void made(long at) {
-        madeAt = at;
+    void made(long from, long until) {
+        madeAt = from;
+        madeUntil = until;
         if (lasts != null) {
-            endsAt = at + lasts.toMillis();
+            endsAt = from + lasts.toMillis();
         }
     }
 
-    /** Its tombstone may be dropped from now on. Returns the set of keys for which that is an excuse, to be filled. */
-    Set<EntryName> passRetention() {
-        Set<EntryName> keys = new HashSet<>();
-        outlived = keys;
-        return keys;
+    /** Whether it ends or replaces a value, whatever the clocks were. */
+    boolean supersedes(RecordedChange write) {
+        return finishes == write || madeAt > write.madeUntil;
+    }
+
+    /** The time from which the retention of its tombstone counts. */
+    long retainedFrom() {
+        return finishes == null ? Math.min(madeAt, calledAt) : endsAt;
     }
 
     @Override
     public String toString() {
-        return (value == null ? "removal" : value) + " of " + key + " on n" + origin.node + " at " + madeAt
-                + (acknowledged ? "" : ", not acknowledged") + (owed ? ", not handed over" : "");
+        return (finishes != null ? "firing" : value == null ? "removal" : value.strip()) + " of " + key + " on n"
+                + origin.node + " at " + madeAt + (acknowledged ? "" : ", not acknowledged")
+                + (owed ? ", not handed over" : "");
     }
 }

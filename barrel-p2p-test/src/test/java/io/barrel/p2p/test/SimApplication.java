@@ -51,7 +51,7 @@ abstract class SimApplication implements ClaimPort {
 
     @Override
     public final long now() {
-        return cluster.now();
+        return cluster.protocols().now(node);
     }
 
     @Override

@@ -145,12 +145,7 @@ final class SimLinks {
                     () -> network.dispatch(node, () -> {
                         if (node.isUp(incarnation)) {
                             network.input(node, new MembershipInput.NoContact());
-                            network.input(
-                                    node,
-                                    new NodeInput.ContactsTried(
-                                            choice.isEmpty()
-                                                    ? ContactSearchResult.NO_CONTACT
-                                                    : ContactSearchResult.UNANSWERED));
+                            network.input(node, new NodeInput.ContactsTried(failureOf(node, choice)));
                         }
                     }));
             return;
@@ -170,6 +165,15 @@ final class SimLinks {
             }
             joinThrough(node, contact);
         });
+    }
+
+    private ContactSearchResult failureOf(SimNode node, List<SimNode> contacts) {
+        if (contacts.stream()
+                .anyMatch(contact ->
+                        contact.isResponsive() && paths.canConnect(node, contact) && clocksDiffer(node, contact))) {
+            return ContactSearchResult.REFUSED;
+        }
+        return contacts.isEmpty() ? ContactSearchResult.NO_CONTACT : ContactSearchResult.UNANSWERED;
     }
 
     private void joinThrough(SimNode node, SimNode contact) {

@@ -22,6 +22,7 @@ final class SimMachines {
     private final HyParViewConfig config;
     private final @Nullable SimSettings settings;
     private Map<NodeId, ReplicaEntry> fullRoster = Map.of();
+    private long dataBytes = Long.MAX_VALUE;
 
     /** Creates only HyParView if there are no settings for the other protocols. */
     SimMachines(SimNetwork network, SimOutputs outputs, HyParViewConfig config, @Nullable SimSettings settings) {
@@ -29,6 +30,10 @@ final class SimMachines {
         this.outputs = outputs;
         this.config = config;
         this.settings = settings;
+    }
+
+    void dataBytes(long bytes) {
+        dataBytes = bytes;
     }
 
     /** Gives a node the machine of a new incarnation, which remembers nothing. */
@@ -56,7 +61,7 @@ final class SimMachines {
                 () -> network.wall(node),
                 node.random(),
                 node.protocolRandom(),
-                new NodeMemory(Long.MAX_VALUE));
+                new NodeMemory(Long.MAX_VALUE, dataBytes));
         NodeMachine machine =
                 new NodeMachine(fullStack.of(node.peer(), newIncarnation, config), ports, outputs.effects(node));
         if (fullStack.prefilledRosters()) {

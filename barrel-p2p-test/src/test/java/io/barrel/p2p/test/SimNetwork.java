@@ -135,6 +135,16 @@ final class SimNetwork {
         return now;
     }
 
+    /** The monotonic clock of a node. */
+    long now(SimNode node) {
+        return now + node.monotonicAhead();
+    }
+
+    /** Limits the heap for maps and reminders of the nodes that start from now on. */
+    void dataBytes(long bytes) {
+        machines.dataBytes(bytes);
+    }
+
     long digest() {
         return digest.value();
     }
@@ -323,6 +333,12 @@ final class SimNetwork {
         }
     }
 
+    /** Suspends the machine of a node: like a pause, but what arrives is lost. */
+    void suspend(SimNode node) {
+        node.inbox().pause();
+        node.links().forEach(links::lose);
+    }
+
     /** Lets a node continue (SIGCONT): it handles what waits, and then learns which links have ended. */
     void resume(SimNode node) {
         if (!node.isUp() || !node.inbox().isPaused()) {
@@ -376,7 +392,7 @@ final class SimNetwork {
         } else if (machine != null) {
             handling(node);
             digest.add(now, node.index(), input);
-            machine.handle(input, now);
+            machine.handle(input, now(node));
             observer.accept(node);
         }
     }
@@ -387,7 +403,7 @@ final class SimNetwork {
         if (machine != null) {
             handling(node);
             digest.add(now, node.index(), input);
-            machine.handle(input, now);
+            machine.handle(input, now(node));
             observer.accept(node);
         }
     }

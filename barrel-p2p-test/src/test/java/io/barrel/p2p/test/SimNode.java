@@ -42,6 +42,7 @@ final class SimNode {
     private int incarnation;
     private long announcedIncarnation;
     private long clockAhead;
+    private long monotonicAhead;
 
     SimNode(int index, Peer peer, SplittableRandom random) {
         this.index = index;
@@ -128,6 +129,15 @@ final class SimNode {
 
     void setClock(long aheadMillis) {
         clockAhead = aheadMillis;
+    }
+
+    /** By how many milliseconds its monotonic clock is ahead of virtual time. */
+    long monotonicAhead() {
+        return monotonicAhead;
+    }
+
+    void shiftMonotonicClock(long millis) {
+        monotonicAhead += millis;
     }
 
     void boot(HyParView newMachine) {

@@ -78,7 +78,7 @@ final class SimOutputs {
             public void schedule(ProtocolTimer timer, long delayMillis) {
                 Object token = new Object();
                 node.arm(timer, token);
-                network.after(delayMillis, () -> network.dispatch(node, () -> fire(node, timer, token)));
+                fireAt(network.now(node) + delayMillis, node, timer, token);
             }
 
             @Override
@@ -141,6 +141,19 @@ final class SimOutputs {
                 count(emit.event());
             }
         }
+    }
+
+    /** The monotonic clock of a suspended machine stands still, which delays its timers. */
+    private void fireAt(long due, SimNode node, ProtocolTimer timer, Object token) {
+        network.after(
+                due - network.now(node),
+                () -> network.dispatch(node, () -> {
+                    if (network.now(node) < due) {
+                        fireAt(due, node, timer, token);
+                    } else {
+                        fire(node, timer, token);
+                    }
+                }));
     }
 
     private void fire(SimNode node, ProtocolTimer timer, Object token) {

@@ -161,6 +161,31 @@ public final class SimProtocols {
         network.skip(time.toMillis());
     }
 
+    /** The monotonic clock of a node. */
+    long now(int node) {
+        return network.now(network.node(node));
+    }
+
+    /** The true time of day, in milliseconds since 1970. */
+    long trueMillis() {
+        return network.wall();
+    }
+
+    /** Makes the present pause of a node longer on its monotonic clock, or shorter if negative. */
+    void shiftMonotonicClock(int node, long millis) {
+        network.node(node).shiftMonotonicClock(millis);
+    }
+
+    /** Pauses a node and loses its links, as a suspended machine does. */
+    void suspend(int node) {
+        network.suspend(network.node(node));
+    }
+
+    /** Limits the heap for maps and reminders of the nodes that start from now on. */
+    void dataBytes(long bytes) {
+        network.dataBytes(bytes);
+    }
+
     /** Gives a node contacts of its own, in place of those of the cluster. */
     void contacts(int node, List<Integer> contacts) {
         network.node(node).contacts(contacts.stream().map(network::node).toList());

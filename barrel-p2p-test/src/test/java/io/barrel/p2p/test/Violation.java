@@ -10,8 +10,19 @@ record Violation(Kind kind, String detail) {
         MISSING,
         /** A key has a value that an acknowledged change has removed or replaced, or that has expired. */
         WITHOUT_EFFECT,
-        /** A node woke from a pause and fired a reminder that was cancelled or finished. */
-        FIRED_AFTER_PAUSE,
+        /** A change that a node acknowledged while its clock was wrong is missing or without effect. */
+        LOST_BY_CLOCK,
+        /** A removed key, or a cancelled or finished reminder, is back after the retention of its tombstone. */
+        CAME_BACK,
+        /** A node fired a reminder that was cancelled or finished according to its disk, or to all its peers. */
+        FIRED_AGAIN,
+        FIRED_EARLY,
+        /** A replacement costs more after many others. */
+        GROWING_COST,
+        /** A node counts more heap than its live entries need. */
+        HEAP_KEPT,
+        /** The nodes keep sending although nothing changes. */
+        NEVER_QUIET,
         /** A node reported that it is synchronized, and lacked what it could have had. */
         SYNCHRONIZED_EARLY,
         NEVER_SYNCHRONIZED,
