@@ -104,6 +104,14 @@ final class DurableEntryTable extends EntryTable {
         return !rules.isRemoval(entry) && rules.changedAt(entry) != 0;
     }
 
+    /** Whether an entry is a value that this copy lacks, and so old that the tombstone of its removal may be gone. */
+    boolean mayHaveBeenRemoved(ReplicaEntry entry) {
+        long changedAt = rules.changedAt(entry);
+        return (changedAt <= history.horizon() || !tombstones.isEarly(changedAt))
+                && isValue(entry)
+                && tree.get(entry.key()) == null;
+    }
+
     /** Drops no tombstone by its age for that long. */
     void holdTombstones(long millis) {
         tombstones.hold(millis);

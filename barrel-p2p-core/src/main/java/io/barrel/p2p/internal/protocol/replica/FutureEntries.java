@@ -94,11 +94,11 @@ final class FutureEntries {
         }
     }
 
-    /** The copy is synchronized. One that has always been alone needs no confirmation: only the order matters to it. */
+    /** The copy is synchronized. If no peer has seen a later time, it needs no confirmation: only the order matters. */
     void onSynchronized() {
         boolean first = starting;
         starting = false;
-        boolean redates = clock == ClockState.CONFIRMED || (clock == ClockState.UNKNOWN && confirmedAt == 0);
+        boolean redates = clock == ClockState.CONFIRMED || (clock == ClockState.UNKNOWN && confirmedAt <= startedWall);
         if (entries.isEmpty() || redating || !(first || redates)) {
             return;
         }

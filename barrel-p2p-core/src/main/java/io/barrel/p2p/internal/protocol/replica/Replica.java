@@ -35,7 +35,7 @@ public final class Replica {
     private final @Nullable Durable durable;
 
     /** What only a replica has that is kept on disk. */
-    private record Durable(DurableEntryTable table, Synchronizer synchronizer, DiskRewriter rewriter) {}
+    private record Durable(NodeId self, DurableEntryTable table, Synchronizer synchronizer, DiskRewriter rewriter) {}
 
     /**
      * Creates an empty replica without neighbours.
@@ -80,7 +80,7 @@ public final class Replica {
         this.sweeper = new ExpirySweeper(table, effects);
         Synchronizer synchronizer = new Synchronizer(entries, antiEntropy, config, ports, random, effects);
         antiEntropy.setListener(synchronizer);
-        this.durable = new Durable(entries, synchronizer, new DiskRewriter(entries, effects));
+        this.durable = new Durable(ports.self(), entries, synchronizer, new DiskRewriter(entries, effects));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class Replica {
         if (input instanceof ReplicaInput.Put put) {
             table.put(put.entry());
         } else if (input instanceof ReplicaInput.Delta delta) {
-            table.merge(delta.origin(), delta.entries());
+            delta.entries().forEach(entry -> onBroadcast(delta.origin(), entry));
         } else if (input instanceof ReplicaInput.Received received) {
             antiEntropy.receive(received.from(), received.message(), received.state(), now);
         } else if (input instanceof ReplicaInput.NeighborUp up) {
@@ -121,6 +121,18 @@ public final class Replica {
             checkFutureEntries(durable);
             durable.synchronizer().afterInput();
             checkFutureEntries(durable);
+        }
+    }
+
+    /** A broadcast may have waited in a paused node for weeks. Only a sync session shows whether a copy is stale. */
+    private void onBroadcast(NodeId origin, ReplicaEntry entry) {
+        if (!table.isValid(origin, entry)) {
+            return;
+        }
+        if (durable != null && durable.table().mayHaveBeenRemoved(entry)) {
+            syncSoon(durable.self());
+        } else {
+            table.merge(origin, entry);
         }
     }
 
