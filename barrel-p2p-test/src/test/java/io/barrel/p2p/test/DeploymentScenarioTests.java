@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeploymentScenarioTests {
 
     @ParameterizedTest
-    @ValueSource(longs = {80, 124, 131, 171, 264, 368, 379})
+    @ValueSource(longs = {80, 124, 131, 171, 264, 368, 379, 417, 913, 1153, 1406, 1877})
     void seedThatOnceFailedPasses(long seed) {
         assertThat(new DeploymentScenario(seed, DeploymentScenario.steps(seed)).violations())
                 .isEmpty();

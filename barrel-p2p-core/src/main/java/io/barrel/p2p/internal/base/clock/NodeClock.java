@@ -166,6 +166,10 @@ public final class NodeClock {
         if (!follows && !answered && (step > 0 || !peers.hasAuthenticated(now))) {
             follows = !witnesses.exist() || now - steppedAt >= ANSWER_TIMEOUT_MILLIS;
             unconfirmed = follows && witnesses.exist();
+            if (follows && step > 0) {
+                // What was read since the step was no answer: it may have waited in a buffer.
+                peers.clear();
+            }
         }
         if (follows) {
             effectiveOffset = wallOffset;

@@ -23,6 +23,9 @@ public final class PauseDetector {
     private volatile long heartbeatWall;
     private volatile boolean inDoubt;
 
+    /** The last heartbeat before the doubt. If the step is followed, the pause began then. */
+    private long doubtSince;
+
     /**
      * A time without a heartbeat.
      *
@@ -78,7 +81,7 @@ public final class PauseDetector {
         long gap = gap(now, wallMillis);
         for (Watch watch : watches) {
             if (gap >= watch.minMillis) {
-                Pause pause = new Pause(heartbeatWall, gap, now - heartbeatAt);
+                Pause pause = new Pause(inDoubt ? doubtSince : heartbeatWall, gap, now - heartbeatAt);
                 Pause earlier = watch.pending;
                 watch.pending = earlier == null ? pause : earlier.plus(pause);
                 watch.endedAt = now;
@@ -104,6 +107,7 @@ public final class PauseDetector {
     }
 
     void setInDoubt(boolean inDoubt) {
+        doubtSince = this.inDoubt ? doubtSince : heartbeatWall;
         this.inDoubt = inDoubt;
     }
 }

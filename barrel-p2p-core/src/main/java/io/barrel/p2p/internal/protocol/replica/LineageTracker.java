@@ -109,6 +109,7 @@ final class LineageTracker {
         int dropped = table.setAside(inDoubt);
         setAside += dropped;
         history.raiseHorizon(other.horizon());
+        table.retention().release(other.horizon());
         reportUnconfirmed();
         history.onSyncCompleted();
         return dropped;

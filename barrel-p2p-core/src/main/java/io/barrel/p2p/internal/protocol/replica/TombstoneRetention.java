@@ -43,6 +43,7 @@ final class TombstoneRetention {
     private long archivedBytes;
     private long activeBytes;
     private long heldUntil;
+    private long releasedUntil;
 
     /** Until this time, members may be absent that this node knew before its restart. */
     private long unknownMembersUntil;
@@ -132,6 +133,11 @@ final class TombstoneRetention {
         heldUntil = Math.max(heldUntil, wallMillis.getAsLong() + Math.min(millis, retentionMillis));
     }
 
+    /** Peers ignore removals until that time, so no hold keeps them from the next sweep. */
+    void release(long until) {
+        releasedUntil = until;
+    }
+
     /** The time until which removals are older than their retention. */
     private long retentionCutoff() {
         long step = Math.min(STEP_MILLIS, retentionMillis / 10);
@@ -153,7 +159,8 @@ final class TombstoneRetention {
         long now = wallMillis.getAsLong();
         // A hold that ends further ahead was set by a clock that was wrong.
         heldUntil = Math.min(heldUntil, now + HOLD_AFTER_START_MILLIS);
-        cutoff = now < heldUntil ? 0 : retentionCutoff();
+        cutoff = Math.min(now < heldUntil ? releasedUntil : now, retentionCutoff());
+        releasedUntil = 0;
         absence = ports.absent().longest(horizon, now).orElse(null);
         if (now < Math.min(unknownMembersUntil, heldUntil)) {
             seenUntil = 0;
