@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.barrel.p2p.internal.client.SynchronizationClient;
 import io.barrel.p2p.map.MapFormat;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
@@ -208,6 +209,10 @@ class ClockStepTests {
         nodes.advance(Duration.ofMinutes(count > 2 ? 1 : 15));
 
         assertThat(fired).containsExactly("soon");
+        assertThat(((SynchronizationClient) node.p2p().synchronization()).clockProblem())
+                .get()
+                .asString()
+                .contains("jumped");
         assertThat(content(node)).containsKey("session");
     }
 

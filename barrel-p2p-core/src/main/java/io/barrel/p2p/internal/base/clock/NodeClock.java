@@ -75,6 +75,7 @@ public final class NodeClock {
     private long steppedAt = NEVER;
     private long resumedAt = NEVER;
     private long reportCheckedAt;
+    private boolean skipped;
 
     /** When a clock was last read that is known to be from after the last step. */
     private long answeredAt = NEVER;
@@ -153,6 +154,8 @@ public final class NodeClock {
             pauses.setInDoubt(true);
         }
         wallOffset = offset;
+        stepped |= skipped;
+        skipped = false;
         return stepped;
     }
 
@@ -219,12 +222,13 @@ public final class NodeClock {
         }
     }
 
-    /** A test has set all wall clocks forward while the loop was idle. That is neither a step nor a pause. */
+    /** A test has set all wall clocks forward while the loop was idle. That needs no confirmation, and is no pause. */
     public void skip(long millis) {
         long effective = effectiveOffset + millis;
         wallOffset = effective + wallOffset - effectiveOffset;
         effectiveOffset = effective;
         resumedAt = now;
+        skipped = true;
         peers.clear();
         pauses.skipTo(now, millis());
     }
