@@ -19,6 +19,7 @@ public final class MockSynchronization {
     /** Whether it was synchronized before its present state. */
     public volatile boolean earlier;
 
+    public volatile long setAside;
     public volatile Optional<String> missedRemovals = Optional.empty();
 
     /** How long callers have waited. */
@@ -35,6 +36,7 @@ public final class MockSynchronization {
                 case "progress" -> state == SyncState.SYNCHRONIZED ? 1.0 : 0.25;
                 case "horizon" -> Optional.of(Instant.parse("2025-12-23T03:04:05Z"));
                 case "problem" -> Optional.of(PROBLEM).filter(problem -> state == SyncState.FULL);
+                case "setAside" -> setAside;
                 case "missedRemovals" -> missedRemovals;
                 case "entries" -> 10L;
                 case "expectedEntries" -> 40L;

@@ -152,8 +152,6 @@ final class LineageTracker {
             if (round.lacking.isEmpty()) {
                 history.onConfirmed(round.startedWall);
             }
-        }
-        if (peer == null || peer.isSynchronized()) {
             // Any other peer may have missed the same removals.
             history.onSyncCompleted();
         }

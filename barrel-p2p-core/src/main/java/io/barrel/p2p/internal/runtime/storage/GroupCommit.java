@@ -56,6 +56,11 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         /** Adds the changes of a later batch. */
         abstract void addAll(B later);
 
+        /** How long it collects changes while nobody waits. */
+        long lingerMillis() {
+            return LINGER_MILLIS;
+        }
+
         final boolean isAwaited() {
             return !callers.isEmpty();
         }
@@ -114,7 +119,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         if (!failing && (pending.isAwaited() || pending.bytes() >= MAX_BATCH_BYTES)) {
             write();
         } else if (next == null) {
-            next = loop.schedule(this::write, failing ? RETRY_MILLIS : LINGER_MILLIS);
+            next = loop.schedule(this::write, failing ? RETRY_MILLIS : pending.lingerMillis());
         }
     }
 

@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.protocol.replica;
 import static io.barrel.p2p.internal.protocol.replica.ReplicaNet.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.protocol.RecordingEffects;
 import io.barrel.p2p.internal.protocol.replica.ReplicaMessage.Receipt;
 import io.barrel.p2p.internal.protocol.replica.ReplicaNet.Node;
 import io.barrel.p2p.internal.protocol.replica.SyncView.Phase;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -122,6 +124,21 @@ class SynchronizationTests {
 
         entriesWhenSynchronized(a);
         assertThat(a.outputs).hasAtLeastOneElementOfType(SyncOutput.TryContacts.class);
+    }
+
+    @Test
+    void newNodesThatStartTogetherBeginOneLineage() {
+        List.of("a", "b", "c", "d").forEach(name -> net.start(name, Map.of()));
+        net.run(Duration.ofMinutes(1));
+
+        assertThat(net.nodes.values().stream()
+                        .flatMap(node -> node.outputs(RecordingEffects.Send.class).stream())
+                        .map(send -> Objects.requireNonNull(
+                                        send.message(ReplicaEnvelope.class).state())
+                                .lineage())
+                        .filter(lineage -> lineage != 0)
+                        .distinct())
+                .hasSize(1);
     }
 
     @Test

@@ -197,6 +197,24 @@ class StoreWriterTests {
     }
 
     @Test
+    void valuesThatAMergeReplacesShareAFileUntilItIsWritten() {
+        for (String key : List.of("a", "b")) {
+            writer.saveReplaced(
+                    STATE_NAME, Objects.requireNonNull(keep(key, 1, "ours").entry()));
+            writer.enqueue(keep(key, 2, "theirs"));
+            advance(GroupCommit.LINGER_MILLIS);
+        }
+        store.failure = new StoreException(StoreException.Reason.FAILED, "failed", null);
+        advance(WriteBatch.MERGE_LINGER_MILLIS);
+        assertThat(store.setAside).isOne();
+
+        writer.saveReplaced(
+                STATE_NAME, Objects.requireNonNull(keep("c", 1, "ours").entry()));
+        advance(GroupCommit.RETRY_MILLIS);
+        assertThat(store.setAside).isEqualTo(2);
+    }
+
+    @Test
     void changesOfSomeTimeAreOneTransactionWithTheLastOfEachKey() {
         writer.enqueue(keep("a", 1, "one"));
         writer.enqueue(keep("a", 2, "two"));

@@ -6,6 +6,8 @@ import static org.mockito.Mockito.mock;
 
 import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.NodeFailure;
+import io.barrel.p2p.backup.BackupFile;
+import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.engine.JoinAttempts;
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.engine.NodeState;
@@ -23,6 +25,7 @@ import io.barrel.p2p.spring.boot.internal.endpoint.Problem;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreStatus;
 import io.barrel.p2p.store.SyncState;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -72,6 +76,7 @@ class ProblemsTests {
         mock.reset();
         mock.sync.state = SyncState.SYNCHRONIZED;
         mock.attempts = JoinAttempts.NONE;
+        mock.sync.setAside = 0;
         mock.departedPeers = 0;
         job = mock.leaders.schedules.jobs().get(0);
         topic = mock.leaders.reminders.status("trial-ends");
@@ -198,6 +203,18 @@ class ProblemsTests {
         mock.sync.state = SyncState.SYNCHRONIZING;
 
         assertThat(found()).containsExactly("warning not_synchronized sync");
+    }
+
+    @Test
+    void entriesThatWereSetAsideAreAWarningUntilTheirFilesAreDeleted() {
+        Backups backups = Mockito.mock(Backups.class);
+        given(mock.node.backups()).willReturn(backups);
+        given(backups.files()).willReturn(List.of(new BackupFile(Path.of("set-aside-1.db"), 1, Instant.EPOCH)));
+        mock.sync.setAside = 3;
+        assertThat(found()).containsExactly("warning entries_set_aside sync");
+
+        given(backups.files()).willReturn(List.of());
+        assertThat(found()).isEmpty();
     }
 
     @Test
