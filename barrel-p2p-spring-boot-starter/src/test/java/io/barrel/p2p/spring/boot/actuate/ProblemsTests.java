@@ -77,6 +77,7 @@ class ProblemsTests {
         mock.sync.state = SyncState.SYNCHRONIZED;
         mock.attempts = JoinAttempts.NONE;
         mock.sync.setAside = 0;
+        mock.sync.missedRemovals = Optional.empty();
         mock.departedPeers = 0;
         job = mock.leaders.schedules.jobs().get(0);
         topic = mock.leaders.reminders.status("trial-ends");
