@@ -142,10 +142,28 @@ class ClockStepTests {
         allHaveTheChanges();
     }
 
-    @Test
-    void rowsOfANodeThatStartedAheadReachItsSuccessor() {
+    @ParameterizedTest
+    @ValueSource(strings = {"PT1H", "-PT1H"})
+    void changesOfANodeThatStartedAloneWithAWrongClockReachItsPeer(Duration ahead) {
+        TestNode node = start(2, false);
+        nodes.stop(nodes.node(0));
+        restart(node, ahead);
+        cluster.awaitReady(node);
+        assertThat(content(node)).containsKey("changed");
+        change(node);
+
+        restart(node, Duration.ZERO);
+        cluster.awaitReady(node);
+        nodes.restart(nodes.node(0));
+
+        allHaveTheChanges();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PT1H", "-PT1H"})
+    void rowsOfANodeThatStartedWithAWrongClockReachItsSuccessor(Duration ahead) {
         TestNode node = start(1, true);
-        restart(node, HOUR);
+        restart(node, ahead);
         cluster.awaitReady(node);
         change(node);
 
@@ -176,17 +194,15 @@ class ClockStepTests {
     }
 
     @ParameterizedTest
-    @CsvSource({"2,false,PT1H", "2,false,-PT1H", "1,true,-PT1H"})
-    void nodeThatStartsWithAWrongClockRefusesWritesUntilItIsRight(int count, boolean database, Duration ahead) {
-        TestNode node = start(count, database);
+    @ValueSource(strings = {"PT1H", "-PT1H"})
+    void nodeThatStartsWithAWrongClockRefusesWritesUntilItIsRight(Duration ahead) {
+        TestNode node = start(2, false);
         restart(node, ahead);
         seconds(30);
 
         assertThat(cluster.failure(map(node).remove("changed"))).hasMessageContaining("clock");
         assertThat(cluster.failure(reminders(node).cancel("mail", "cancelled"))).hasMessageContaining("clock");
-        if (count > 1) {
-            cluster.acknowledge(map(nodes.node(0)).put("changed", "by the right clock"));
-        }
+        cluster.acknowledge(map(nodes.node(0)).put("changed", "by the right clock"));
 
         nodes.clock(node, Duration.ZERO);
         seconds(5);

@@ -2,7 +2,6 @@ package io.barrel.p2p.internal.client;
 
 import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.io.storage.DurableStates;
-import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.state.claim.ClaimPort;
 import io.barrel.p2p.store.SyncState;
 import io.barrel.p2p.store.SyncStatus;
@@ -60,10 +59,7 @@ public final class SynchronizationClient implements Synchronization, Capability 
             case WRONG -> Optional.of("This node refuses writes, because its clock differs from those of its peers.");
             case CONTRADICTED ->
                 Optional.of("This node's clock has jumped. It keeps its former time, but new peers refuse it.");
-            case RIGHT ->
-                Optional.of(DurableStates.of(node).sum(SyncView::futureDated))
-                        .filter(entries -> entries > 0)
-                        .map(entries -> entries + " stored entries are hidden, because they are dated in the future.");
+            case RIGHT -> Optional.empty();
         });
     }
 

@@ -316,12 +316,12 @@ final class ReplicatedStates {
             complete(command, CommandResult.refused("this node has no part " + command.stateName()));
             return;
         }
-        if (state instanceof DurableState kept && !command.isMandatory()) {
+        if (state instanceof DurableState && !command.isMandatory()) {
             if (!refusesWrites && clock.pauses().isInDoubt()) {
                 deferred.add(command);
                 return;
             }
-            if (refusesWrites || isClockWrong() || kept.sync().isBehindStore()) {
+            if (refusesWrites || isClockWrong()) {
                 complete(command, refusesWrites ? CommandResult.STOPPING : CommandResult.WRONG_CLOCK);
                 return;
             }

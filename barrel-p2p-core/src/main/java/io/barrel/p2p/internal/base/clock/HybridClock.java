@@ -37,6 +37,8 @@ public final class HybridClock {
     private final LongSupplier wallMillis;
     private final long maxSkewMillis;
     private final AtomicLong last = new AtomicLong();
+    private volatile long trusted;
+    private volatile boolean hasTrusted;
 
     /**
      * A clock that has seen no timestamp.
@@ -86,7 +88,7 @@ public final class HybridClock {
      * or not greater than {@link #highWater}, which it cannot move.
      */
     public boolean isAcceptable(long timestamp) {
-        return timestamp >= 0 && (timestamp <= last.get() || aheadMillis(timestamp) <= maxSkewMillis);
+        return timestamp >= 0 && (timestamp <= last.get() || !isAhead(timestamp));
     }
 
     /**
@@ -95,7 +97,23 @@ public final class HybridClock {
      * it was made.
      */
     public boolean isAhead(long timestamp) {
-        return aheadMillis(timestamp) > maxSkewMillis;
+        return aheadMillis(timestamp) > maxSkewMillis && millis(timestamp) - millis(trusted) > maxSkewMillis;
+    }
+
+    /** As {@link #advanceTo}, and its time does not count as the future: the wall clock may be behind. One thread only. */
+    public void trust(long timestamp) {
+        advanceTo(timestamp);
+        trusted = highWater();
+        hasTrusted = true;
+    }
+
+    /** Ends {@link #trust}: the wall clock is right. Returns whether that was ever called. */
+    public boolean distrust() {
+        trusted = 0;
+        if (hasTrusted) {
+            resetIfAhead();
+        }
+        return hasTrusted;
     }
 
     /** Whether a timestamp is later than another. A timestamp from the future counts as earlier than all others. */

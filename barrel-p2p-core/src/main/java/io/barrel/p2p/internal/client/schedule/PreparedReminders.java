@@ -127,9 +127,7 @@ public final class PreparedReminders {
     public Prepared prepare(Change change, @Nullable Prepared earlier) {
         ClaimPort node = node(change);
         awaitTurn(change);
-        if (pending.get(change.topic(), change.name()) != null
-                || node.clockStatus() == NodeClock.Status.WRONG
-                || replica(node).sync().isBehindStore()) {
+        if (pending.get(change.topic(), change.name()) != null || node.clockStatus() == NodeClock.Status.WRONG) {
             // That write gets its timestamp on the loop, and this one needs a later one. A wrong clock fails here.
             check(node, change, JobState.CANCELLED);
         }

@@ -220,8 +220,7 @@ final class DurableEntryTable extends EntryTable {
     }
 
     /**
-     * Takes entries from the disk, however much heap they need. Refused entries stay there; those from the future are
-     * taken later.
+     * Takes entries from the disk, however much heap they need. Refused entries stay there.
      */
     void restore(NodeId self, List<ReplicaEntry> entries) {
         for (ReplicaEntry entry : entries) {
@@ -229,16 +228,16 @@ final class DurableEntryTable extends EntryTable {
                 history.restore(entry);
                 tombstones.onRestarted();
                 future.onHistoryRestored();
-            } else if (isValid(self, entry)) {
-                restore(entry);
             } else {
-                future.onRefused(entry);
+                future.onStored(entry);
+                if (isValid(self, entry)) {
+                    restore(entry);
+                }
             }
         }
     }
 
-    void restore(ReplicaEntry stored) {
-        future.onRestored(stored);
+    private void restore(ReplicaEntry stored) {
         history.onEntryRestored(rules.changedAt(stored));
         ReplicaEntry entry = normalize(stored);
         ReplicaEntry before = tree.get(entry.key());
@@ -258,9 +257,8 @@ final class DurableEntryTable extends EntryTable {
     void onChanged(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
         account(before, after);
         if (after != null) {
-            boolean onDisk = future.keys().contains(after.key());
             history.beforeWrite();
-            outputs.accept(new ReplicaOutput.Keep(after.key(), after, before == null && !onDisk, sweeping));
+            outputs.accept(new ReplicaOutput.Keep(after.key(), after, before == null, sweeping));
         } else if (before != null) {
             outputs.accept(new ReplicaOutput.Keep(before.key(), null, false, sweeping));
         }
@@ -367,11 +365,6 @@ final class DurableEntryTable extends EntryTable {
     }
 
     @Override
-    boolean needsSweep() {
-        return super.needsSweep() || !future.keys().isEmpty();
-    }
-
-    @Override
     boolean isSweepUrgent() {
         return clearIsUrgent || tombstones.isOverLimit();
     }
@@ -383,7 +376,6 @@ final class DurableEntryTable extends EntryTable {
 
     @Override
     DigestTree.Scope beginSweep() {
-        future.restoreDue();
         clearArrived = false;
         clearIsUrgent = false;
         boolean withArchive = tombstones.planSweep(tree, cleared, history.horizon());

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import java.util.Objects;
@@ -51,4 +52,7 @@ public interface DurableRules {
     default @Nullable ByteString clearKey(ReplicaEntry entry) {
         return null;
     }
+
+    /** The clock that makes and checks the timestamps with which versions begin. */
+    HybridClock clock();
 }

@@ -12,31 +12,32 @@ import java.util.Set;
 
 /**
  * The entries that a starting node finds on its disk or in the shared store, and that are from the future: either their
- * writer's clock was ahead, or this node's is behind (docs/protocol.md, Clocks). They are not in the table until their
- * time has come, or until the node's clock is confirmed and they get new timestamps. On the loop.
+ * writer's clock was ahead, or this node's is behind (docs/protocol.md, Clocks). Until another clock tells which,
+ * they keep their timestamps, and this node's writes come after them. Then those that are still from the future get new
+ * ones, because peers refuse them. On the loop.
  */
 final class FutureEntries {
+
+    /** A later timestamp, beyond the year 4000, is damaged and could exhaust the clock. */
+    private static final long MAX_TIMESTAMP = Long.MAX_VALUE / 2;
 
     private final DurableEntryTable table;
     private final SyncPorts ports;
     private final long startedWall;
+
+    /** Those that wait for new timestamps. Meanwhile, older entries of peers may replace them in the table. */
     private final Map<ByteString, ReplicaEntry> entries = new LinkedHashMap<>();
 
-    /** The latest timestamp among the other entries of the disk. */
-    private long latest;
+    /** The latest timestamp that was stored, and the latest that needs no change. */
+    private long latestStored;
 
-    /** Until when others had the writes of this node, according to the disk; 0 if it has always been alone. */
+    private long latestValid;
+
+    /** Until when others had the writes of this node, according to the disk. */
     private long confirmedAt;
 
-    private ClockState clock = ClockState.UNKNOWN;
+    private boolean clockConfirmed;
     private boolean starting = true;
-    private boolean redating;
-
-    private enum ClockState {
-        UNKNOWN,
-        BEHIND_THE_STORE,
-        CONFIRMED
-    }
 
     FutureEntries(DurableEntryTable table, SyncPorts ports) {
         this.table = table;
@@ -44,15 +45,20 @@ final class FutureEntries {
         this.startedWall = ports.wallMillis().getAsLong();
     }
 
-    /** Keeps an entry that the policy has refused, if that is because of its timestamp. */
-    void onRefused(ReplicaEntry entry) {
-        if (starting && entry.isWithinBounds() && table.policy.isAhead(entry.version())) {
+    /** An entry was read, and is about to be checked by the policy. */
+    void onStored(ReplicaEntry entry) {
+        long timestamp = timestamp(entry);
+        if (timestamp > MAX_TIMESTAMP || !entry.isWithinBounds()) {
+            return;
+        }
+        latestStored = clockConfirmed ? latestStored : Math.max(latestStored, timestamp);
+        if (!table.policy.isAhead(entry.version())) {
+            latestValid = Math.max(latestValid, timestamp);
+        } else if (!clockConfirmed) {
+            table.rules().clock().trust(timestamp);
+        } else if (starting) {
             entries.merge(entry.key(), entry, (one, other) -> one.compareTo(other) < 0 ? other : one);
         }
-    }
-
-    void onRestored(ReplicaEntry entry) {
-        latest = Math.max(latest, ReplicaPolicy.timestamp(entry.version(), 0));
     }
 
     void onHistoryRestored() {
@@ -68,49 +74,36 @@ final class FutureEntries {
         return entries.keySet();
     }
 
-    /** Another clock is ahead of this node's by so many milliseconds; 0 if they agree, as that of a neighbour does. */
-    void onOtherClock(long aheadMillis) {
-        if (clock != ClockState.CONFIRMED) {
-            clock = aheadMillis > 0 ? ClockState.BEHIND_THE_STORE : ClockState.CONFIRMED;
-        }
-    }
-
-    /** Whether the shared store has rows against which the writes of this node would lose. */
-    boolean outdateWrites() {
-        return clock == ClockState.BEHIND_THE_STORE && !entries.isEmpty();
-    }
-
-    /** Moves those into the table whose time has come. */
-    void restoreDue() {
-        for (ReplicaEntry entry : List.copyOf(entries.values())) {
-            if (!table.policy.isAhead(entry.version())) {
-                entries.remove(entry.key());
-                if (table.policy.refusal(entry).isEmpty()) {
-                    table.restore(entry);
-                    // It may be from the shared store.
-                    table.outputs.accept(new ReplicaOutput.Keep(entry.key(), table.tree.get(entry.key())));
-                }
-            }
-        }
-    }
-
-    /** The copy is synchronized. If no peer has seen a later time, it needs no confirmation: only the order matters. */
-    void onSynchronized() {
-        boolean first = starting;
-        starting = false;
-        boolean redates = clock == ClockState.CONFIRMED || (clock == ClockState.UNKNOWN && confirmedAt <= startedWall);
-        if (entries.isEmpty() || redating || !(first || redates)) {
+    /** A neighbour or the shared store shows that this node's clock is not behind. */
+    void onClockConfirmed() {
+        if (clockConfirmed) {
             return;
         }
-        redating = true;
-        restoreDue();
-        if (!entries.isEmpty()) {
-            table.outputs.accept(new SyncOutput.Report(new SyncNotice.FutureDated(entries.size(), redates)));
+        clockConfirmed = true;
+        if (!table.rules().clock().distrust()) {
+            return;
         }
-        if (redates) {
+        latestValid = 0;
+        table.tree.walk(HashPrefix.ROOT, ByteString.EMPTY, entry -> {
+            if (table.policy.isAhead(entry.version())) {
+                entries.put(entry.key(), entry);
+            } else {
+                latestValid = Math.max(latestValid, timestamp(entry));
+            }
+            return true;
+        });
+        table.rules().clock().advanceTo(latestValid);
+        // They would end what is written from now on.
+        entries.values().stream().filter(table.rules()::isClear).toList().forEach(table::expire);
+    }
+
+    /** The copy has what its peers and the shared store have. */
+    void onSynchronized() {
+        starting = false;
+        if (!entries.isEmpty()) {
+            table.outputs.accept(new SyncOutput.Report(new SyncNotice.Redated(entries.size())));
             redate();
         }
-        redating = false;
     }
 
     /**
@@ -120,28 +113,35 @@ final class FutureEntries {
     private void redate() {
         long start =
                 HybridClock.timestamp(Math.min(startedWall, ports.wallMillis().getAsLong()));
-        long timestamp = Math.max(latest, start - entries.size() - 1);
+        long timestamp = Math.max(latestValid, start - entries.size() - 1);
         Set<ByteString> written = new HashSet<>();
-        for (ReplicaEntry entry : entries.values().stream()
+        List<ReplicaEntry> ordered = entries.values().stream()
                 .sorted(Comparator.comparing(ReplicaEntry::version, ByteString.unsignedLexicographicalComparator()))
-                .toList()) {
+                .toList();
+        entries.clear();
+        for (ReplicaEntry entry : ordered) {
+            ReplicaEntry held = table.tree.get(entry.key());
             ByteString version = ByteString.copyFrom(
                             ByteBuffer.allocate(Long.BYTES).putLong(++timestamp).flip())
                     .concat(entry.version().substring(Long.BYTES));
             ReplicaEntry redated = new ReplicaEntry(entry.key(), version, entry.value());
             if (table.policy.refusal(redated).isEmpty()
-                    && (table.tree.get(entry.key()) == null
+                    && (held == null
+                            || table.policy.isAhead(held.version())
                             || isOnlyHere(entry)
                             || written.contains(table.rules().clearKey(entry)))) {
                 table.put(redated);
                 written.add(entry.key());
             }
         }
-        entries.clear();
     }
 
     private boolean isOnlyHere(ReplicaEntry entry) {
         return table.rules().writer(entry).equals(ports.self())
-                && HybridClock.millis(ReplicaPolicy.timestamp(entry.version(), 0)) >= confirmedAt;
+                && (timestamp(entry) > latestStored || HybridClock.millis(timestamp(entry)) >= confirmedAt);
+    }
+
+    private static long timestamp(ReplicaEntry entry) {
+        return ReplicaPolicy.timestamp(entry.version(), 0);
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.protocol.replica;
 
+import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import io.barrel.p2p.wire.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -54,5 +55,10 @@ record LwwDurableRules(LwwPolicy policy, LwwRules rules) implements DurableRules
     @Override
     public @Nullable ByteString clearKey(ReplicaEntry entry) {
         return rules.clearKey(entry);
+    }
+
+    @Override
+    public HybridClock clock() {
+        return policy.clock();
     }
 }

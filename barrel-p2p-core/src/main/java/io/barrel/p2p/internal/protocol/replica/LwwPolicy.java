@@ -33,6 +33,10 @@ final class LwwPolicy implements ReplicaPolicy {
         this.rules = rules;
     }
 
+    HybridClock clock() {
+        return clock;
+    }
+
     void keepTombstones(boolean keep) {
         keepTombstones = keep;
     }

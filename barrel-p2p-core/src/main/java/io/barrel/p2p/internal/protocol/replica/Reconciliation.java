@@ -62,7 +62,9 @@ final class Reconciliation {
         this.overflows = table.overflows();
         long skew = startedAt - startedWall;
         this.clockSkewMillis = Math.abs(skew) > config.maxClockSkew().toMillis() ? skew : 0;
-        table.future.onOtherClock(clockSkewMillis);
+        if (clockSkewMillis <= 0) {
+            table.future.onClockConfirmed();
+        }
         this.storeIsStale = checkpoint != null
                 && checkpoint.copy().lineage() == history.lineage()
                 && checkpoint.at() < history.horizon()
@@ -151,9 +153,9 @@ final class Reconciliation {
         if (held != null && table.row(held).checksum() == row.checksum()) {
             return true;
         }
+        table.future.onStored(entry);
         if (!table.isValid(self, entry)) {
             // It waits for its time, or for a later release.
-            table.future.onRefused(entry);
             return true;
         }
         if (held == null && wasRemovedMeanwhile(entry)) {

@@ -137,19 +137,16 @@ public final class Replica {
     }
 
     private static void checkFutureEntries(Durable durable) {
-        FutureEntries future = durable.table().future;
         if (durable.synchronizer().isSynchronized()) {
-            future.onSynchronized();
+            durable.table().future.onSynchronized();
         }
-        durable.synchronizer().view().futureDated = future.keys().size();
-        durable.synchronizer().view().behindStore = future.outdateWrites();
     }
 
     private static void handle(Durable durable, ReplicaInput input) {
         if (input instanceof SyncInput of) {
             durable.synchronizer().handle(of);
         } else if (input instanceof ReplicaInput.NeighborUp up) {
-            durable.table().future.onOtherClock(0);
+            durable.table().future.onClockConfirmed();
             durable.synchronizer().onNeighbourUp(up.peer());
         } else if (input instanceof ReplicaInput.NeighborDown down) {
             durable.synchronizer().onNeighbourDown(down.peer());
@@ -224,10 +221,6 @@ public final class Replica {
         if (timer instanceof ReplicaTimer.AntiEntropy) {
             antiEntropy.onPeriod(now);
         } else if (timer instanceof ReplicaTimer.Propagate) {
-            if (durable != null) {
-                // The clock may have been set.
-                durable.table().future.restoreDue();
-            }
             antiEntropy.propagate(now);
         } else if (timer instanceof ReplicaTimer.SessionTimeout) {
             antiEntropy.onTimeout(now);

@@ -54,6 +54,6 @@ public sealed interface SyncNotice {
      */
     record ForeignLineage(NodeId peer, int entries, int theirEntries) implements SyncNotice {}
 
-    /** So many stored entries are from the future. They get new timestamps, or wait. */
-    record FutureDated(int entries, boolean redated) implements SyncNotice {}
+    /** So many stored entries were from the future, and get new timestamps. */
+    record Redated(int entries) implements SyncNotice {}
 }

@@ -27,8 +27,6 @@ public final class SyncView {
     volatile long horizon;
     volatile SyncNotice.@Nullable DroppedEarly droppedEarly;
     volatile long setAside;
-    volatile int futureDated;
-    volatile boolean behindStore;
     private final MemoryBudget memory;
 
     SyncView(MemoryBudget memory) {
@@ -73,16 +71,6 @@ public final class SyncView {
     /** How many entries it has set aside since the start of the node. */
     public long setAside() {
         return setAside;
-    }
-
-    /** How many stored entries it does not hold, because they are from the future. */
-    public int futureDated() {
-        return futureDated;
-    }
-
-    /** Whether the clock of the node is so far behind that its writes would lose against rows of the shared store. */
-    public boolean isBehindStore() {
-        return behindStore;
     }
 
     /** The heap for values, which all durable replicas of the node share. */

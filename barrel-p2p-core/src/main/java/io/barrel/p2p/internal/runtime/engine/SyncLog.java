@@ -56,16 +56,14 @@ final class SyncLog {
                                     + " removed meanwhile are back: remove them again",
                             kept.entries(),
                             DurableStates.noun(stateName));
-        } else if (notice instanceof SyncNotice.FutureDated future) {
+        } else if (notice instanceof SyncNotice.Redated future) {
             log.atWarn()
                     .addKeyValue("node", self)
                     .log(
-                            "{} stored entries of {} are dated in the future, because a clock is or was wrong: run NTP. {}",
+                            "{} stored entries of {} are dated in the future, because a clock was ahead: run NTP."
+                                    + " They now count as written just before this start",
                             future.entries(),
-                            DurableStates.noun(stateName),
-                            future.redated()
-                                    ? "They now count as written just before this start"
-                                    : "They are hidden until their time, or until a peer confirms this node's clock");
+                            DurableStates.noun(stateName));
         } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
             log.atWarn()
                     .addKeyValue("node", self)

@@ -107,4 +107,9 @@ final class SchedulePolicy implements ReplicaPolicy, DurableRules {
     public int overhead(ReplicaEntry entry) {
         return OVERHEAD + entry.key().size();
     }
+
+    @Override
+    public HybridClock clock() {
+        return clock;
+    }
 }

@@ -236,11 +236,13 @@ class LwwMapTests {
     }
 
     @Test
-    void diskEntriesAreRestoredSilentlyUnlessTheirTimestampIsAhead() {
+    void diskEntriesAreRestoredSilentlyUnlessTheirTimestampIsAbsurd() {
         Node a = net.start("a", Map.of());
         a.handle(new ReplicaInput.Restored(
                 node("a"),
-                List.of(written(EPOCH - 1, "b", "k", "kept"), written(EPOCH + 3_600_000, "a", "l", "of the future"))));
+                List.of(
+                        written(EPOCH - 1, "b", "k", "kept"),
+                        written(Long.MAX_VALUE >> 16, "a", "l", "of the future"))));
         assertThat(a.content()).containsOnlyKeys("k");
         assertThat(a.outputs)
                 .hasAtLeastOneElementOfType(Changed.class)
@@ -250,22 +252,18 @@ class LwwMapTests {
     }
 
     @Test
-    void whatIsFromTheFutureOnDiskIsTakenInWhenItsTimeHasComeUnlessItWasReplaced() {
-        Node before = net.start("a", Map.of());
-        before.put("shared", "with a peer");
-        Node peer = net.start("b", Map.of());
-        net.run(Duration.ofMinutes(3));
-        net.stop(before);
-        net.stop(peer);
-        long later = EPOCH + Duration.ofMinutes(63).toMillis();
-        List.of("k", "l").forEach(key -> before.disk.put(bytes(key), written(later, "a", key, "early")));
-        Node a = net.start("a", before.disk);
+    void whatIsFromTheFutureOnDiskIsReadableAndReachesALaterPeer() {
+        Node a = net.start("a", Map.of());
+        long later = EPOCH + 3_600_000;
+        a.handle(new ReplicaInput.Restored(
+                node("a"), List.of(written(later, "a", "k", "early"), written(later, "a", "l", "early"))));
         a.put("l", "new");
-        net.run(Duration.ofMinutes(58));
-        assertThat(a.get("k")).isEqualTo("nothing");
-        net.run(Duration.ofMinutes(4));
+        net.run(Duration.ofMinutes(2));
         assertThat(a.get("k")).isEqualTo("early");
-        assertThat(a.get("l")).isEqualTo("new");
+        Node b = net.start("b", Map.of());
+        net.run(Duration.ofMinutes(1));
+        assertThat(b.get("k")).isEqualTo("early");
+        assertThat(b.get("l")).isEqualTo("new");
     }
 
     @Test

@@ -418,10 +418,11 @@ class RemindersInOutboxTests {
 
     @Test
     void rowFromAClockThatIsAheadWaitsForItsTime() {
-        a.dieAfter(() -> {
-            cluster.clock(a.node, Duration.ofMinutes(3));
-            a.reminders.scheduleAfterCommit(TOPIC, "a", NOW, "a");
-        });
+        // It follows the step, because nobody answers.
+        cluster.partition(a.node);
+        cluster.clock(a.node, Duration.ofMinutes(3));
+        cluster.advance(Duration.ofSeconds(31));
+        a.dieAfter(() -> a.reminders.scheduleAfterCommit(TOPIC, "a", NOW, "a"));
         b.drain();
         assertThat(b.relay.status().skipped()).isOne();
         assertThat(b.relay.problem()).contains("cannot be applied: 1");
