@@ -13,7 +13,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeploymentScenarioTests {
 
     @ParameterizedTest
-    @ValueSource(longs = {80, 124, 131, 171, 264, 368, 379, 417, 913, 1153, 1406, 1877})
+    @ValueSource(
+            longs = {
+                80, 124, 131, 171, 264, 368, 379, 417, 913, 1153, 1406, 1877, 3790, 4334, 4805, 5281, 6290, 6656, 7260,
+                7513, 7942, 7990
+            })
     void seedThatOnceFailedPasses(long seed) {
         assertThat(new DeploymentScenario(seed, DeploymentScenario.steps(seed)).violations())
                 .isEmpty();

@@ -20,6 +20,9 @@ final class LineageTracker {
     /** The peer that has dropped removals which this copy may have missed; null if none is known. */
     private @Nullable NodeId staleRelativeTo;
 
+    /** The latest horizon of such a peer. */
+    private long staleUntil;
+
     /** The last lineage that a peer has reported; 0 if none has. */
     private long lastSeen;
 
@@ -64,6 +67,7 @@ final class LineageTracker {
     void onSummary(NodeId neighbour, ReplicaSummary state) {
         if (history.isStaleRelativeTo(state)) {
             staleRelativeTo = staleRelativeTo == null ? neighbour : staleRelativeTo;
+            staleUntil = Math.max(staleUntil, state.horizon());
         } else {
             onNeighbourDown(neighbour);
         }
@@ -100,8 +104,14 @@ final class LineageTracker {
     }
 
     boolean isInDoubt(ReplicaEntry entry, @Nullable ReplicaSummary peer) {
-        DurableRules rules = table.rules();
-        return isStale(peer) && !rules.isRemoval(entry) && history.isInDoubt(rules.changedAt(entry), isOwn(entry));
+        if (!isStale(peer) || !table.isValue(entry)) {
+            return false;
+        }
+        long changedAt = table.rules().changedAt(entry);
+        // Others' entries may be later than the downtime: they waited in a buffer, or came before a second downtime.
+        return isOwn(entry)
+                ? history.isInDoubt(changedAt, true)
+                : changedAt <= Math.max(staleUntil, peer == null ? 0 : peer.horizon());
     }
 
     /** This copy was stale, and has copied another afresh: sets aside what that one lacks. Returns how many entries. */
@@ -109,7 +119,6 @@ final class LineageTracker {
         int dropped = table.setAside(inDoubt);
         setAside += dropped;
         history.raiseHorizon(other.horizon());
-        table.retention().release(other.horizon());
         reportUnconfirmed();
         history.onSyncCompleted();
         return dropped;

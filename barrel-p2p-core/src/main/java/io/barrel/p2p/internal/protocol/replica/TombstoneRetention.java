@@ -43,7 +43,7 @@ final class TombstoneRetention {
     private long archivedBytes;
     private long activeBytes;
     private long heldUntil;
-    private long releasedUntil;
+    private long lateRemovalAt;
 
     /** Until this time, members may be absent that this node knew before its restart. */
     private long unknownMembersUntil;
@@ -125,17 +125,13 @@ final class TombstoneRetention {
     /** A removal has ended an entry here. */
     void onApplied(ReplicaEntry removal) {
         if (rules.changedAt(removal) <= retentionCutoff()) {
+            lateRemovalAt = wallMillis.getAsLong();
             hold(HOLD_AFTER_LATE_REMOVAL_MILLIS);
         }
     }
 
     void hold(long millis) {
         heldUntil = Math.max(heldUntil, wallMillis.getAsLong() + Math.min(millis, retentionMillis));
-    }
-
-    /** Peers ignore removals until that time, so no hold keeps them from the next sweep. */
-    void release(long until) {
-        releasedUntil = until;
     }
 
     /** The time until which removals are older than their retention. */
@@ -159,8 +155,9 @@ final class TombstoneRetention {
         long now = wallMillis.getAsLong();
         // A hold that ends further ahead was set by a clock that was wrong.
         heldUntil = Math.min(heldUntil, now + HOLD_AFTER_START_MILLIS);
-        cutoff = Math.min(now < heldUntil ? releasedUntil : now, retentionCutoff());
-        releasedUntil = 0;
+        // Peers ignore what is behind a horizon that was taken from them, so each comparison would find it again.
+        long whileHeld = Math.abs(now - lateRemovalAt) < HOLD_AFTER_LATE_REMOVAL_MILLIS ? 0 : horizon;
+        cutoff = Math.min(now < heldUntil ? whileHeld : now, retentionCutoff());
         absence = ports.absent().longest(horizon, now).orElse(null);
         if (now < Math.min(unknownMembersUntil, heldUntil)) {
             seenUntil = 0;
