@@ -167,7 +167,7 @@ final class DeploymentChecker {
         }
         check(node, node.expected::contains, 0).stream()
                 .limit(1)
-                .forEach(found -> violations.add(new Violation(Kind.SYNCHRONIZED_EARLY, found.detail())));
+                .forEach(found -> violations.add(new Violation(Kind.SYNCHRONIZED_EARLY, found.toString())));
     }
 
     /** A node is about to leave the cluster. */

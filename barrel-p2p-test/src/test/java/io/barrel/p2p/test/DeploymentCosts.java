@@ -3,6 +3,7 @@ package io.barrel.p2p.test;
 import io.barrel.p2p.internal.state.map.MapsReplica;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Checks what a {@link Deployment} costs, by counts that depend only on the seed. */
 final class DeploymentCosts {
@@ -21,23 +22,24 @@ final class DeploymentCosts {
         this.record = record;
     }
 
-    /** How many bytes all nodes send during a step, except for their views, whose size is fixed. */
-    long bytesSent(Runnable step) {
+    /** How many bytes of these kinds all nodes send during a step. */
+    long bytesSent(Predicate<SimProtocols.Kind> kinds, Runnable step) {
         SimProtocols protocols = cluster.protocols();
         protocols.measure(true);
         step.run();
         long bytes = Arrays.stream(SimProtocols.Kind.values())
-                .filter(kind -> kind != SimProtocols.Kind.MEMBERSHIP)
+                .filter(kinds)
                 .mapToLong(protocols::bytes)
                 .sum();
         protocols.measure(false);
         return bytes;
     }
 
-    /** Checks the traffic during a step in which nothing changes. */
+    /** Checks the traffic during a step in which nothing changes, except for the views, whose size is bounded. */
     List<Violation> checkRest(Runnable rest) {
         long begun = cluster.now();
-        long rate = bytesSent(rest)
+        long bytes = bytesSent(kind -> kind != SimProtocols.Kind.MEMBERSHIP, rest);
+        long rate = bytes
                 * 1_000
                 / (cluster.now() - begun)
                 / Math.max(1, cluster.up().size());

@@ -17,6 +17,11 @@ final class DeploymentIncidents {
     /** How many pods a day of rollouts starts. */
     static final int NEW_PODS = 24;
 
+    private static final int ROLLOUT = 3;
+
+    /** The roster lists the last 32 members that left, and a new pod gets each in about this many bytes. */
+    private static final long ROSTER_ENTRY_BYTES = 250;
+
     private static final String PURGED = "tokens";
 
     /** Their tombstones need more than their own part of a small heap, and less than is free. */
@@ -173,25 +178,26 @@ final class DeploymentIncidents {
         }
     }
 
-    /** Pods with new names replace each other. A new pod copies what is kept of departed ones, so bytes show its work. */
+    /**
+     * Pods with new names replace each other. A new pod copies whatever is kept of departed ones, so the bytes of
+     * anti-entropy show it. Broadcasts do not: how many seats move depends on the names.
+     */
     void rollouts() {
-        replace(3);
-        long first = measureReplacements();
-        replace(NEW_PODS - 9);
-        long last = measureReplacements();
-        if (last > first * 12 / 10) {
-            deployment
-                    .violations()
-                    .add(new Violation(
-                            Violation.Kind.GROWING_COST,
-                            "a rollout sent " + first + " B at first, and " + last + " B later"));
+        replace(ROLLOUT);
+        long first = measureRollout();
+        int departed = NEW_PODS - 2 * ROLLOUT;
+        replace(departed - ROLLOUT);
+        long last = measureRollout();
+        if (last > first * 12 / 10 + ROSTER_ENTRY_BYTES * departed * ROLLOUT) {
+            String detail = "a rollout copied " + first + " B at first, and " + last + " B later";
+            deployment.violations().add(new Violation(Violation.Kind.GROWING_COST, detail));
         }
     }
 
-    private long measureReplacements() {
+    private long measureRollout() {
         deployment.elapse(Duration.ofMinutes(15));
         deployment.advance(Deployment.SWEEP_MILLIS);
-        return deployment.costs().bytesSent(() -> replace(3));
+        return deployment.costs().bytesSent(SimProtocols.Kind.REPLICA::equals, () -> replace(ROLLOUT));
     }
 
     private void replace(int count) {
