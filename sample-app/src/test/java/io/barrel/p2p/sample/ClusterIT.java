@@ -50,7 +50,7 @@ class ClusterIT {
         Nodes.awaitMesh(three);
 
         for (NodeProcess node : three) {
-            // A new link probes its peer's port once, from a short-lived socket.
+            // A link whose peer is late probes its port from a short-lived socket.
             await().atMost(NOTICED)
                     .untilAsserted(() -> assertThat(node.udpPorts()).hasSize(1));
             assertThat(node.warnings()).isEmpty();

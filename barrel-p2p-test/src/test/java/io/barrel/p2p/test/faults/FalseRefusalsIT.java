@@ -1,10 +1,12 @@
 package io.barrel.p2p.test.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -84,14 +86,42 @@ class FalseRefusalsIT {
         assertNoneWasMarkedDead();
     }
 
+    /** As when k3s applies a network policy to running pods. */
+    @Test
+    void pausedMemberStaysAliveOnceAFilterRejectsNewFlows() throws IOException {
+        assumeTrue(cluster.network().nft("""
+                add table ip firewall
+                add chain ip firewall pods { type filter hook forward priority 0; }
+                add rule ip firewall pods ct state established,related accept"""), "nft with connection tracking");
+        start();
+        ProcessCluster.pass(PAUSE);
+        long before = cluster.network().refusals(1);
+        assertThat(cluster.network().nft("add rule ip firewall pods reject")).isTrue();
+
+        for (int i = 0; i < PAUSES; i++) {
+            pause(1 + i % NODES, Duration.ofSeconds(1));
+        }
+        assertThat(cluster.network().refusals(1)).isGreaterThan(before);
+        assertNoneWasMarkedDead();
+
+        long killedAt = System.currentTimeMillis();
+        cluster.kill(List.of(3));
+        cluster.awaitRosters();
+        System.out.println("Marked dead behind the filter after " + (System.currentTimeMillis() - killedAt) + " ms");
+    }
+
     private void start() {
         cluster.startAll();
         awaitComplete();
     }
 
     private void pause(int node) {
+        pause(node, PAUSE);
+    }
+
+    private void pause(int node, Duration time) {
         cluster.node(node).freeze();
-        ProcessCluster.pass(PAUSE);
+        ProcessCluster.pass(time);
         cluster.thawAll();
         awaitComplete();
     }

@@ -150,6 +150,13 @@ final class NamespaceNetwork implements AutoCloseable {
         rejectOneWay(from, to);
     }
 
+    /** The router runs these lines of {@code nft}; false if that program or the kernel's support is missing. Not undone by {@link #restore}. */
+    boolean nft(String lines) throws IOException {
+        return SystemCommand.run(lines + "\n", List.of("ip", "netns", "exec", router, "nft", "-f", "-"))
+                        .code()
+                == 0;
+    }
+
     /** How many ICMP messages "destination unreachable" a host has received since the network was made. */
     long refusals(int host) {
         List<List<String>> icmp = SystemCommand.ip("netns", "exec", host(host).namespace(), "cat", "/proc/net/snmp")

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
  * Detects that the process of a peer has ended (docs/protocol.md, section 3.3). When an acknowledgement is late, it probes the
  * peer's port: a host answers a datagram to a closed port with ICMP "port unreachable", and a paused process still has its port.
  *
- * <p>ICMP is not authenticated, and firewalls and NATs send it too. So a refusal counts only together with silence on the link, and
- * only on a path that has never refused a probe while the peer answered. The first probe tests that. Confined to the loop.
+ * <p>ICMP is not authenticated, and firewalls send it too, often for new flows only. So a refusal counts only on the link's own flow,
+ * together with silence, and if that flow was never refused while the peer answered. A socket on that flow may lose packets of the link
+ * when it closes, so a peer that is only a little late is probed from another port. Confined to the loop.
  */
 public final class ClosedPortDetector {
 
@@ -20,6 +21,9 @@ public final class ClosedPortDetector {
 
     /** The shortest time between two probes. */
     static final long PROBE_GAP_MILLIS = 5;
+
+    /** After this time the link's flow is probed in any case: before a host that limits ICMP sends its next error. */
+    static final long LINK_FLOW_MILLIS = 500;
 
     /** The link whose peer is monitored. */
     public interface Owner {
@@ -33,9 +37,9 @@ public final class ClosedPortDetector {
         /** Sends a keep-alive. */
         void sendKeepAlive();
 
-        /** Opens a socket for probes; null if the peer's port cannot be probed. */
+        /** Opens a socket for probes, at the link's local port or at any other; null if that is not possible. */
         @Nullable
-        Probe openProbe();
+        Probe openProbe(boolean onLinkFlow);
 
         /** The peer's port is closed, and the peer is silent. */
         void onPortClosed();
@@ -54,23 +58,18 @@ public final class ClosedPortDetector {
         void close();
     }
 
-    /** What a refusal means on this path. */
-    private enum Path {
-        /** No probe was sent while the peer answered. */
-        UNTESTED,
-        /** The running peer's port did not refuse a probe. */
-        TRANSPARENT,
-        /** Probes are refused although the peer runs, or cannot be sent. */
-        FILTERED
-    }
-
     private final Loop loop;
     private final Owner owner;
-    private Path path = Path.UNTESTED;
+
+    /** Whether the link's flow was refused although the peer runs, or cannot be probed. */
+    private boolean unusable;
+
     private boolean running;
     private Loop.@Nullable Cancellable check;
     private @Nullable Probe probe;
+    private boolean onLinkFlow;
     private long received;
+    private long sentAt;
     private long probedAt;
     private boolean refused;
 
@@ -80,9 +79,9 @@ public final class ClosedPortDetector {
         this.owner = owner;
     }
 
-    /** Starts to monitor. The caller sends a keep-alive next. */
+    /** Starts to monitor. */
     public void start() {
-        running = path != Path.FILTERED;
+        running = !unusable;
     }
 
     /** Stops monitoring, and closes the socket. */
@@ -98,30 +97,37 @@ public final class ClosedPortDetector {
             sendProbe();
         } else if (running) {
             received = owner.packetsReceived();
-            if (path == Path.UNTESTED) {
-                beginProbing();
-            } else {
-                checkAfter(LATE_MILLIS);
-            }
+            sentAt = loop.now();
+            checkAfter(LATE_MILLIS);
         }
     }
 
-    private void beginProbing() {
-        probe = owner.openProbe();
+    private void openProbe(boolean linkFlow) {
+        onLinkFlow = linkFlow;
+        probe = owner.openProbe(linkFlow);
         if (probe == null) {
             giveUp();
             return;
         }
         probedAt = loop.now();
         probe.send();
-        checkAfter(ANSWER_MILLIS);
     }
 
     private void sendProbe() {
-        if (probe != null && !refused && loop.now() - probedAt >= PROBE_GAP_MILLIS) {
+        if (probe == null || loop.now() - probedAt < PROBE_GAP_MILLIS) {
+            return;
+        }
+        if (!onLinkFlow && (probe.isRefused() || loop.now() - sentAt >= LINK_FLOW_MILLIS) && isSilent()) {
+            probe.close();
+            openProbe(true);
+        } else {
             probedAt = loop.now();
             probe.send();
         }
+    }
+
+    private boolean isSilent() {
+        return owner.packetsReceived() == received;
     }
 
     private void checkAfter(long minMillis) {
@@ -130,39 +136,35 @@ public final class ClosedPortDetector {
 
     private void check() {
         check = null;
-        if (owner.packetsReceived() != received) {
+        if (!isSilent()) {
             onAnswered();
         } else if (probe == null) {
-            beginProbing();
-        } else if (refused) {
+            checkAfter(ANSWER_MILLIS);
+            openProbe(false);
+        } else if (refused && onLinkFlow && probe.isRefused()) {
             stop();
             owner.onPortClosed();
         } else {
-            refused = path == Path.TRANSPARENT && probe.isRefused();
+            refused = probe.isRefused();
             checkAfter(ANSWER_MILLIS);
+            sendProbe();
             if (refused) {
                 // The peer gets one more chance, because the packet that is late may have been lost.
                 owner.sendKeepAlive();
-            } else {
-                sendProbe();
             }
         }
     }
 
     private void onAnswered() {
-        if (probe == null) {
-            return;
-        }
-        if (probe.isRefused()) {
+        if (probe != null && onLinkFlow && probe.isRefused()) {
             giveUp();
         } else {
-            path = Path.TRANSPARENT;
             reset();
         }
     }
 
     private void giveUp() {
-        path = Path.FILTERED;
+        unusable = true;
         stop();
     }
 

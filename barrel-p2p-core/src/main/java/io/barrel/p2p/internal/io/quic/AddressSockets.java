@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,6 +67,9 @@ final class AddressSockets {
 
     /** The sockets of single connections. */
     private final Set<Channel> migrated = new HashSet<>();
+
+    /** The open sockets that share the port of another one. */
+    private final Set<Channel> sharing = new HashSet<>();
 
     private @Nullable Consumer<Channel> reader;
     private boolean multiSocket;
@@ -132,19 +136,17 @@ final class AddressSockets {
                 all.remove();
             }
         }
-        udp.setReusable(true);
         for (InetAddress address : addresses) {
             if (!perAddress.containsKey(address) && perAddress.size() < MAX_SOCKETS) {
                 open(address);
             }
         }
-        udp.setReusable(false);
         multiSocket = !perAddress.isEmpty();
     }
 
     private void open(InetAddress address) {
         try {
-            Channel channel = udp.bindSamePort(address);
+            Channel channel = bindShared(primary, address);
             perAddress.put(address, channel);
             if (reader != null) {
                 reader.accept(channel);
@@ -152,6 +154,18 @@ final class AddressSockets {
         } catch (IOException e) {
             log.atDebug().addKeyValue("address", address).setCause(e).log("An address gets no socket of its own");
         }
+    }
+
+    /** Binds the port of that socket once more, at that address. The caller reads and closes the new socket. */
+    Channel bindShared(Channel socket, InetAddress address) throws IOException {
+        Channel added = udp.bindShared(
+                new InetSocketAddress(address, ((InetSocketAddress) socket.localAddress()).getPort()),
+                Stream.concat(Stream.of(primary, socket), sharing.stream())
+                        .filter(Channel::isOpen)
+                        .toList());
+        sharing.add(added);
+        added.closeFuture().addListener(closed -> sharing.remove(added));
+        return added;
     }
 
     /**
@@ -303,7 +317,7 @@ final class AddressSockets {
     }
 
     void close() {
-        perAddress.values().forEach(Channel::close);
+        List.copyOf(sharing).forEach(Channel::close);
         perAddress.clear();
         List.copyOf(migrated).forEach(Channel::close);
         primary.close();

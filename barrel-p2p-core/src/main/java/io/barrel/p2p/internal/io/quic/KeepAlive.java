@@ -302,8 +302,8 @@ final class KeepAlive {
         }
 
         @Override
-        public ClosedPortDetector.@Nullable Probe openProbe() {
-            return connection.openProbe();
+        public ClosedPortDetector.@Nullable Probe openProbe(boolean onLinkFlow) {
+            return connection.openProbe(onLinkFlow);
         }
 
         @Override

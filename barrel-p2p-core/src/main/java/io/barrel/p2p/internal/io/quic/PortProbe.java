@@ -87,7 +87,7 @@ final class PortProbe implements ClosedPortDetector.Probe {
         }
     }
 
-    private static void logFailure(InetSocketAddress peer, Exception failure) {
+    static void logFailure(InetSocketAddress peer, Exception failure) {
         log.atDebug().addKeyValue("peer", peer).setCause(failure).log("The port of a peer cannot be probed");
     }
 }

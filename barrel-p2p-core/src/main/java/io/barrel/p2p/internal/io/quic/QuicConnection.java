@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.io.quic;
 import io.barrel.p2p.internal.base.framing.Limits;
 import io.barrel.p2p.internal.base.framing.Route;
 import io.barrel.p2p.internal.io.link.CloseReason;
+import io.barrel.p2p.internal.io.link.ClosedPortDetector;
 import io.barrel.p2p.internal.io.link.LinkEnd;
 import io.barrel.p2p.wire.PeerAddress;
 import io.netty.buffer.ByteBuf;
@@ -141,12 +142,14 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
      * Opens a probe of the port on which the peer listens; null if packets do not go there directly. Another port than the advertised
      * one belongs to a NAT, which may close it while the peer runs.
      */
-    @Nullable
-    PortProbe openProbe() {
+    ClosedPortDetector.@Nullable Probe openProbe(boolean onLinkFlow) {
         boolean listens =
                 dial != null || (link != null && link.session().address().port() == remote.getPort());
         if (!listens || observedAddress() == null) {
             return null;
+        }
+        if (onLinkFlow) {
+            return LinkFlowProbe.open(connections.sockets(), peer == null ? remote : peer.current());
         }
         return PortProbe.open(
                 ((InetSocketAddress) connections.sockets().primary().localAddress()).getAddress(), remote);

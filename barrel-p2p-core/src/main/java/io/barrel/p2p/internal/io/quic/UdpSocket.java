@@ -13,6 +13,7 @@ import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Collection;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -73,20 +74,18 @@ record UdpSocket(
     }
 
     /**
-     * Whether {@link #bindSamePort} may bind now. It is off otherwise, so that another process finds the port taken.
-     */
-    void setReusable(boolean on) {
-        channel.config().setOption(ChannelOption.SO_REUSEADDR, on);
-    }
-
-    /**
-     * Binds one address of this host with the same port; the channel is not read yet. To be called on the loop, while the
-     * port is shared.
+     * Binds a port that this node has already; the channel is not read yet. To be called on the loop.
      *
+     * @param holders the sockets that have the port; they share it only during this call, so that another process finds it taken
      * @throws IOException if that is not possible; nothing stays open
      */
-    Channel bindSamePort(InetAddress host) throws IOException {
-        return open(new InetSocketAddress(host, address.getPort()), true);
+    Channel bindShared(InetSocketAddress at, Collection<Channel> holders) throws IOException {
+        holders.forEach(holder -> holder.config().setOption(ChannelOption.SO_REUSEADDR, true));
+        try {
+            return open(at, true);
+        } finally {
+            holders.forEach(holder -> holder.config().setOption(ChannelOption.SO_REUSEADDR, false));
+        }
     }
 
     /**

@@ -12,6 +12,7 @@ class ClosedPortDetectorTests implements ClosedPortDetector.Owner {
     private final ClosedPortDetector detector = new ClosedPortDetector(loop, this);
     private boolean answers = true;
     private boolean refuses;
+    private boolean rejectsNewFlows;
 
     /** When the host may send its next ICMP error. */
     private long nextIcmpAt;
@@ -48,14 +49,14 @@ class ClosedPortDetectorTests implements ClosedPortDetector.Owner {
     }
 
     @Override
-    public ClosedPortDetector.Probe openProbe() {
+    public ClosedPortDetector.Probe openProbe(boolean onLinkFlow) {
         sockets++;
         return new ClosedPortDetector.Probe() {
             private boolean refused;
 
             @Override
             public void send() {
-                refused |= takeIcmp();
+                refused |= (rejectsNewFlows && !onLinkFlow) || takeIcmp();
             }
 
             @Override
@@ -119,24 +120,20 @@ class ClosedPortDetectorTests implements ClosedPortDetector.Owner {
     }
 
     @Test
-    void pauseBehindAFirewallThatRefusesNewFlowsIsNotReported() {
-        refuses = true;
+    void behindAFirewallThatBeginsToRejectNewFlowsOnlyAKilledPeerIsReported() {
         start();
+        rejectsNewFlows = true;
 
         answers = false;
-        send(3_000);
-
-        assertThat(closedAt).isNegative();
-    }
-
-    @Test
-    void peerThatNeverAnsweredIsNotReported() {
-        kill();
-        start();
-        detector.stop();
-
+        send(1_000);
+        answers = true;
+        send(1_000);
         assertThat(closedAt).isNegative();
         assertThat(sockets).isZero();
+
+        kill();
+        send(1_000);
+        assertThat(closedAt).isEqualTo(3_125);
     }
 
     @Test

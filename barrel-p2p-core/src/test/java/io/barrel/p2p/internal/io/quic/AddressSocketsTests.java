@@ -238,8 +238,12 @@ class AddressSocketsTests {
     }
 
     private static UdpSocket bind(String address) {
+        return UdpSocket.bind(config(address));
+    }
+
+    static TransportConfig config(String address) {
         TestCertificate certificates = TestCertificate.fresh();
-        return UdpSocket.bind(new TransportConfig(
+        return new TransportConfig(
                 address,
                 0,
                 certificates.key(),
@@ -252,6 +256,6 @@ class AddressSocketsTests {
                 null,
                 error -> {
                     throw new AssertionError(error);
-                }));
+                });
     }
 }
