@@ -31,6 +31,7 @@ final class SimNode {
     private final Map<NodeId, SimLink> links = new LinkedHashMap<>();
     private final Map<ProtocolTimer, Object> timers = new HashMap<>();
     private final Set<NodeId> dialling = new HashSet<>();
+    private final Set<NodeId> redialled = new HashSet<>();
     private final SimInbox inbox = new SimInbox();
     private final Set<NodeId> reachedContacts = new HashSet<>();
     private @Nullable HyParView machine;
@@ -225,6 +226,11 @@ final class SimNode {
     /** Whether a contact was reached before, or the machine knows it. */
     boolean knowsContact(NodeId contact) {
         return reachedContacts.contains(contact) || (machine != null && machine.knows(contact));
+    }
+
+    /** The peers to which it has no current link, although frames still arrive over a superseded one. Tests change the set. */
+    Set<NodeId> redialled() {
+        return redialled;
     }
 
     boolean beginDial(NodeId to) {

@@ -22,7 +22,7 @@ final class SimNodeLinks implements NodeLinks {
 
     @Override
     public boolean isLinked(NodeId peer) {
-        return node.link(peer) != null;
+        return node.link(peer) != null && !node.redialled().contains(peer);
     }
 
     @Override

@@ -314,4 +314,16 @@ public final class SimProtocols {
     public long bytes(Kind kind) {
         return network.traffic().bytes(kind);
     }
+
+    /** While something happens, a node redials a peer and has only a superseded link to it. */
+    void whileRedialling(int node, int peer, Runnable meanwhile) {
+        SimNode from = network.node(node);
+        SimNode to = network.node(peer);
+        from.redialled().add(to.id());
+        meanwhile.run();
+        from.redialled().remove(to.id());
+        if (from.link(to.id()) != null) {
+            network.relinked(from, to);
+        }
+    }
 }

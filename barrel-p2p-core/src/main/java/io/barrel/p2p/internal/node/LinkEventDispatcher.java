@@ -7,7 +7,10 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipInput;
 import io.barrel.p2p.internal.protocol.plumtree.GossipInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.swim.RosterInput;
+import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +25,9 @@ final class LinkEventDispatcher {
     private final NodeRoster roster;
     private final ReplicatedStates states;
     private final NodeExchange exchange;
+
+    /** Neighbours whose edge was agreed over a superseded link while there was no other, so that their capabilities are not known yet. */
+    private final Set<NodeId> awaitingLink = new HashSet<>();
 
     /** The link that has ended, while the overlay learns of that. */
     private NodeInput.@Nullable Unlinked ending;
@@ -45,6 +51,7 @@ final class LinkEventDispatcher {
     void onLinked(NodeInput.Linked linked) {
         Peer peer = linked.peer();
         roster.enqueue(new RosterInput.Linked(peer.node(), linked.incarnation()));
+        announceIfAwaited(peer.node());
         // An edge over other nodes would be lost if one of them fails, and the peer would be suspected although it is
         // well.
         MembershipInput link = linked.over() == null
@@ -60,7 +67,14 @@ final class LinkEventDispatcher {
             gossip.handle(new GossipInput.LinkReplaced(relinked.peer()));
         }
         roster.enqueue(new RosterInput.Linked(relinked.peer(), relinked.incarnation()));
+        announceIfAwaited(relinked.peer());
         context.steps.addLater(() -> exchange.onLinkReplaced(relinked.peer(), relinked.incarnation(), relinked.over()));
+    }
+
+    private void announceIfAwaited(NodeId peer) {
+        if (awaitingLink.remove(peer)) {
+            states.onNeighbourUp(peer, context.now);
+        }
     }
 
     /** If the peer has restarted, its former incarnation is gone, but the new one must not be suspected. */
@@ -81,10 +95,14 @@ final class LinkEventDispatcher {
         context.steps.add(() -> gossip.handle(new GossipInput.NeighborUp(up.node())));
         roster.enqueue(new RosterInput.NeighborUp(up.node()));
         states.onNeighbourUp(up.node(), context.now);
+        if (!context.ports.links().isLinked(up.node())) {
+            awaitingLink.add(up.node());
+        }
     }
 
     /** The overlay has lost a neighbour. */
     void onNeighborDown(PeerDown down) {
+        awaitingLink.remove(down.node());
         NodeInput.Unlinked cause = ending != null && ending.peer().equals(down.node()) ? ending : null;
         DownReason reason = cause != null && cause.restarted() ? DownReason.DROPPED : down.reason();
         if (reason != DownReason.SHUTDOWN) {

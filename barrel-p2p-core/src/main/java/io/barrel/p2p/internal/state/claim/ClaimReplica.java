@@ -265,11 +265,11 @@ public final class ClaimReplica extends OwnedState {
                     changed.add(name);
                 }
             });
-        } else if (input instanceof ReplicaInput.NeighborUp) {
-            startupGate.onNeighbourUp(completedSyncs(), now());
+        } else if (input instanceof ReplicaInput.NeighborUp up) {
+            startupGate.onNeighbourUp(up.peer(), completedSyncs(), now());
             changed.addAll(participations.keySet());
-        } else if (input instanceof ReplicaInput.NeighborDown) {
-            startupGate.onNeighbourDown();
+        } else if (input instanceof ReplicaInput.NeighborDown down) {
+            startupGate.onNeighbourDown(down.peer());
         } else if (input instanceof StateInput.Leaving) {
             startupGate.onLeave();
             participations.forEach((name, participation) -> {

@@ -1,5 +1,9 @@
 package io.barrel.p2p.internal.state.claim;
 
+import io.barrel.p2p.wire.NodeId;
+import java.util.HashSet;
+import java.util.Set;
+
 /**
  * Holds back claims after a start until this node knows enough of the cluster. A starting node knows only itself:
  * without this gate, all nodes that start together would claim the same seat. On the loop.
@@ -22,7 +26,9 @@ final class StartupGate {
     private long startedAt;
     private long changedAt;
     private long syncsBefore;
-    private int neighbours;
+
+    /** Those that know claims. The loss of any other neighbour is reported too, so they cannot be counted. */
+    private final Set<NodeId> neighbours = new HashSet<>();
 
     /** Since when there is a neighbour; {@link Long#MAX_VALUE} while there is none. */
     private long linkedSince = Long.MAX_VALUE;
@@ -44,20 +50,18 @@ final class StartupGate {
         this.timeoutMillis = timeoutMillis;
     }
 
-    void onNeighbourUp(long syncs, long now) {
+    void onNeighbourUp(NodeId peer, long syncs, long now) {
         alone = false;
-        if (neighbours++ == 0) {
-            linkedSince = now;
-        }
+        neighbours.add(peer);
+        linkedSince = Math.min(linkedSince, now);
         if (left) {
             left = false;
             begin(syncs, now);
         }
     }
 
-    void onNeighbourDown() {
-        neighbours = Math.max(0, neighbours - 1);
-        if (neighbours == 0) {
+    void onNeighbourDown(NodeId peer) {
+        if (neighbours.remove(peer) && neighbours.isEmpty()) {
             linkedSince = Long.MAX_VALUE;
         }
     }
@@ -112,7 +116,7 @@ final class StartupGate {
         long waited = now - startedAt;
         boolean stable = now - changedAt >= STABLE_MILLIS || waited >= timeoutMillis;
         open = (syncs > syncsBefore && stable)
-                || (neighbours == 0 && (alone || waited >= timeoutMillis))
+                || (neighbours.isEmpty() && (alone || waited >= timeoutMillis))
                 || waited >= TIMEOUT_FACTOR * timeoutMillis;
         return open;
     }
