@@ -12,6 +12,8 @@ import io.barrel.p2p.schedule.Reminder;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that are turned off, and jobs with a fixed or an initial delay. */
 class JobTimingTests {
@@ -93,6 +95,34 @@ class JobTimingTests {
         nodes.start(1);
         have(1);
         assertNoTickIsMissing();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void jobThatWasOffOnSomeNodesIsOffAfterADeploymentUnlessItsLastNodeCrashed(boolean crashed) {
+        nodes.at(1).jobs.schedule("job", Recurrence.every(Duration.ofMinutes(10)), nodes.recorded(1, occurrence -> {}));
+        restart(0).jobs.turnOff("job");
+        nodes.advance(31 * 60);
+
+        restart(0).jobs.turnOff("job");
+        nodes.advance(10);
+        if (crashed) {
+            nodes.cluster.crash(NodeSelector.node(1));
+        } else {
+            nodes.stop(1);
+        }
+        nodes.advance(29 * 60);
+        assertThat(nodes.at(0).job().isOff()).isFalse();
+        nodes.advance(2 * 60);
+        assertThat(nodes.at(0).job().isOff()).isEqualTo(!crashed);
+
+        // The deployment had failed after all.
+        nodes.runs.clear();
+        nodes.start(1)
+                .jobs
+                .schedule("job", Recurrence.every(Duration.ofMinutes(10)), nodes.recorded(1, occurrence -> {}));
+        nodes.until(() -> !nodes.runs.isEmpty());
+        assertThat(nodes.lastRun().occurrence.missed()).isEqualTo(2);
     }
 
     @Test

@@ -43,6 +43,9 @@ final class DisabledJobs {
         /** Whether a node with the job was started after this one. */
         boolean overruled;
 
+        /** The nodes that had the job when this one last saw any. */
+        List<Participant> lastNodes = List.of();
+
         DisabledJob(long since) {
             this.since = since;
         }
@@ -72,6 +75,7 @@ final class DisabledJobs {
         }
         List<Participant> nodes = claims.group(JobScheduler.NAMES.group(name)).participants();
         job.overruled |= nodes.stream().anyMatch(this::isStartedLater);
+        job.lastNodes = nodes.isEmpty() ? job.lastNodes : nodes;
         if (state.control().off()) {
             return;
         }
@@ -94,11 +98,30 @@ final class DisabledJobs {
             }
         } else {
             job.aloneSince = Math.min(job.aloneSince, now);
-            boolean partlyDisabled = partlyDisabledFor < PARTLY_DISABLED_MILLIS && !ranHere(state);
+            boolean partlyDisabled = mayBeAway(state, wall) && !ranHere(state);
             if (!job.overruled && !partlyDisabled && now - job.aloneSince >= ALONE_MILLIS) {
                 table.update(name, state.with(state.control().withOff(true)));
+            } else if (!job.overruled && now - job.aloneSince >= ROLLOUT_MILLIS && haveLeft(job.lastNodes)) {
+                // The deployment that started this node has stopped them. It may also have failed: see mayBeAway.
+                table.update(
+                        name,
+                        state.with(state.control()
+                                .withOff(true)
+                                .withPartlyOffAt(state.control().partlyOffAt())));
             }
         }
+    }
+
+    /** Whether the nodes of a job may only be away, even if it is marked as off, so that its ticks are to be made up for. */
+    static boolean mayBeAway(JobState state, long wall) {
+        return wall - state.control().partlyOffAt() < PARTLY_DISABLED_MILLIS;
+    }
+
+    private boolean haveLeft(List<Participant> nodes) {
+        return !nodes.isEmpty()
+                && nodes.stream()
+                        .map(other -> ports.roster().apply(other.node()))
+                        .allMatch(liveness -> liveness != null && liveness.left());
     }
 
     private boolean isStartedLater(Participant other) {

@@ -352,12 +352,9 @@ public final class JobScheduler {
     /** Writes the definition of this node, whose ticks count from that time on. */
     private void redeclare(LocalJob job, JobState state, long since) {
         job.reconciled = true;
-        JobState declared = Redefinition.declared(state, job.declaration, since);
-        table.declare(
-                job.name,
-                state.control().off()
-                        ? Redefinition.fromNow(declared.with(declared.control().withOff(false)), wall())
-                        : declared);
+        JobState declared = Redefinition.declared(state.with(state.control().withOff(false)), job.declaration, since);
+        boolean skipsTicks = state.control().off() && !DisabledJobs.mayBeAway(state, wall());
+        table.declare(job.name, skipsTicks ? Redefinition.fromNow(declared, wall()) : declared);
     }
 
     private void joinGroup(LocalJob job) {
