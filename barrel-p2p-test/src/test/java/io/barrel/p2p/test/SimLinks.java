@@ -137,7 +137,7 @@ final class SimLinks {
     }
 
     /** Joins the overlay through the first contact that can be linked to. */
-    void seek(SimNode node, List<SimNode> choice, int next) {
+    void seek(SimNode node, List<SimNode> choice, int next, boolean requested) {
         int incarnation = node.incarnation();
         if (next >= choice.size()) {
             network.after(
@@ -157,13 +157,13 @@ final class SimLinks {
                 return;
             }
             if (node.link(contact.id()) == null) {
-                seek(node, choice, next + 1);
+                seek(node, choice, next + 1, requested);
                 return;
             }
             if (node.link(contact.id()) != before) {
                 network.linked(node, contact);
             }
-            joinThrough(node, contact);
+            joinThrough(node, contact, requested);
         });
     }
 
@@ -176,9 +176,9 @@ final class SimLinks {
         return contacts.isEmpty() ? ContactSearchResult.NO_CONTACT : ContactSearchResult.UNANSWERED;
     }
 
-    private void joinThrough(SimNode node, SimNode contact) {
+    private void joinThrough(SimNode node, SimNode contact, boolean requested) {
         node.markReached(contact.id());
-        network.input(node, new MembershipInput.ContactReached(contact.peer()));
+        network.input(node, new MembershipInput.ContactReached(contact.peer(), requested));
     }
 
     /** Joins through the first contact that was never reached and is not known. Reports nothing if there is none. */
@@ -189,7 +189,7 @@ final class SimLinks {
                 dial(node, contact, () -> {
                     if (node.isUp(incarnation) && node.link(contact.id()) != null) {
                         network.linked(node, contact);
-                        joinThrough(node, contact);
+                        joinThrough(node, contact, false);
                     }
                 });
                 return;

@@ -485,7 +485,7 @@ final class SimNetwork {
 
     /** Joins through one contact, as if the application had requested it. */
     void join(SimNode node, SimNode contact) {
-        links.seek(node, List.of(contact), 0);
+        links.seek(node, List.of(contact), 0, true);
     }
 
     long between(int min, int max) {

@@ -113,7 +113,7 @@ final class SimOutputs {
         } else if (output instanceof NodeOutput.LeaveCompleted) {
             network.onLeaveAcknowledged(node);
         } else if (output instanceof MembershipOutput.SeekContact) {
-            links.seek(node, network.contactsOf(node), 0);
+            links.seek(node, network.contactsOf(node), 0, false);
         } else if (output instanceof MembershipOutput.SeekUnknownContact) {
             links.seekUnknownContact(node, network.contactsOf(node));
         } else if (output instanceof SyncOutput.TryContacts) {

@@ -49,6 +49,12 @@ final class MembershipLifecycle {
 
     /** Handles an input of the overlay. Joining and leaving concern the whole node. */
     void handle(MembershipInput input) {
+        if (input instanceof MembershipInput.ContactReached reached
+                && !reached.requested()
+                && overlay.membership().hasLeft()) {
+            // The result of an earlier search must not undo the leave.
+            return;
+        }
         boolean leaves = input instanceof MembershipInput.Leave;
         boolean begins = input instanceof MembershipInput.Start || input instanceof MembershipInput.ContactReached;
         if (leaves && joined) {

@@ -196,4 +196,19 @@ class LeaveProtocolTests {
         leave();
         assertThat(isReleased()).isTrue();
     }
+
+    @Test
+    void onlyARequestedJoinUndoesTheLeave() {
+        start(0, "contact", "stays");
+        leave();
+        link("contact");
+
+        handle(new NodeInput.OfMembership(new MembershipInput.ContactReached(peer("contact"))));
+        pass(LeaveProtocol.WAVE_MILLIS);
+        assertThat(dialled()).contains("stays");
+        assertThat(machine.membership().hasLeft()).isTrue();
+
+        handle(new NodeInput.OfMembership(new MembershipInput.ContactReached(peer("contact"), true)));
+        assertThat(machine.membership().hasLeft()).isFalse();
+    }
 }

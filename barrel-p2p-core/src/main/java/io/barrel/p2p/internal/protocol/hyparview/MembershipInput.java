@@ -51,8 +51,15 @@ public sealed interface MembershipInput {
      * A contact was reached and linked: join through it. {@link LinkUp} came before.
      *
      * @param contact the contact
+     * @param requested whether the application has asked to join through it
      */
-    record ContactReached(Peer contact) implements MembershipInput {}
+    record ContactReached(Peer contact, boolean requested) implements MembershipInput {
+
+        /** A contact that the node has looked for by itself. */
+        public ContactReached(Peer contact) {
+            this(contact, false);
+        }
+    }
 
     /** {@link MembershipOutput.SeekContact} reached no contact. */
     record NoContact() implements MembershipInput {}

@@ -151,7 +151,7 @@ public final class JoinCoordinator {
             @Override
             public void onReached(Peer contact) {
                 joins.add(contact.node(), join);
-                feed.accept(new MembershipInput.ContactReached(contact));
+                feed.accept(new MembershipInput.ContactReached(contact, true));
             }
 
             @Override
