@@ -37,9 +37,14 @@ public final class ClosedPortDetector {
         /** Sends a keep-alive. */
         void sendKeepAlive();
 
-        /** Opens a socket for probes, at the link's local port or at any other; null if that is not possible. */
+        /** Opens a socket for probes, at any local port; null if the peer's port cannot be probed. */
         @Nullable
-        Probe openProbe(boolean onLinkFlow);
+        Probe openProbe();
+
+        /** The same at the link's local port, in a network that may treat flows differently. */
+        default @Nullable Probe openLinkFlowProbe() {
+            return openProbe();
+        }
 
         /** The peer's port is closed, and the peer is silent. */
         void onPortClosed();
@@ -104,7 +109,7 @@ public final class ClosedPortDetector {
 
     private void openProbe(boolean linkFlow) {
         onLinkFlow = linkFlow;
-        probe = owner.openProbe(linkFlow);
+        probe = linkFlow ? owner.openLinkFlowProbe() : owner.openProbe();
         if (probe == null) {
             giveUp();
             return;

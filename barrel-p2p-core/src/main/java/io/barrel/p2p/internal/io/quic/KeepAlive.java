@@ -302,8 +302,13 @@ final class KeepAlive {
         }
 
         @Override
-        public ClosedPortDetector.@Nullable Probe openProbe(boolean onLinkFlow) {
-            return connection.openProbe(onLinkFlow);
+        public ClosedPortDetector.@Nullable Probe openProbe() {
+            return connection.openProbe(false);
+        }
+
+        @Override
+        public ClosedPortDetector.@Nullable Probe openLinkFlowProbe() {
+            return connection.openProbe(true);
         }
 
         @Override

@@ -49,7 +49,16 @@ class ClosedPortDetectorTests implements ClosedPortDetector.Owner {
     }
 
     @Override
-    public ClosedPortDetector.Probe openProbe(boolean onLinkFlow) {
+    public ClosedPortDetector.Probe openProbe() {
+        return open(false);
+    }
+
+    @Override
+    public ClosedPortDetector.Probe openLinkFlowProbe() {
+        return open(true);
+    }
+
+    private ClosedPortDetector.Probe open(boolean onLinkFlow) {
         sockets++;
         return new ClosedPortDetector.Probe() {
             private boolean refused;

@@ -315,7 +315,7 @@ final class MemoryLink implements Link {
         }
 
         @Override
-        public ClosedPortDetector.@Nullable Probe openProbe(boolean onLinkFlow) {
+        public ClosedPortDetector.@Nullable Probe openProbe() {
             return connection.transport().openProbe(remoteAddress());
         }
 
