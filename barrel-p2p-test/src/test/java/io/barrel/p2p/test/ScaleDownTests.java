@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.membership.HyParViewConfig;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,14 +46,28 @@ class ScaleDownTests {
         watch(6, pairs, 5, 0, 10, seed);
     }
 
-    private static void watch(int nodes, HyParViewConfig config, int leavers, int victims, int within, long seed) {
-        SimCluster cluster = SimCluster.of(nodes)
+    /** It loses its neighbours twice, and the second series of probes picks members that the first is still dialling. */
+    @Test
+    void lastNodeLearnsOfEachDeath() {
+        SimCluster cluster = cluster(100, HyParViewConfig.DEFAULT, 4);
+
+        ScaleDown stopped = ScaleDown.of(cluster, 50, 49, 1_000, 4, Duration.ofSeconds(15));
+
+        assertThat(stopped.dead()).hasSize(49).doesNotContain(Long.MAX_VALUE);
+    }
+
+    private static SimCluster cluster(int nodes, HyParViewConfig config, long seed) {
+        return SimCluster.of(nodes)
                 .seed(seed)
                 .config(config)
                 .times(TIMES)
                 .fullStack(SimSettings.DEFAULT.withPrefilledRosters())
                 .joinedThrough(first())
                 .settle(Duration.ofSeconds(20));
+    }
+
+    private static void watch(int nodes, HyParViewConfig config, int leavers, int victims, int within, long seed) {
+        SimCluster cluster = cluster(nodes, config, seed);
 
         ScaleDown stopped = ScaleDown.of(
                 cluster, leavers, victims, within, seed, Duration.ofMillis(victims > 0 ? DEAD_MILLIS : LEFT_MILLIS));

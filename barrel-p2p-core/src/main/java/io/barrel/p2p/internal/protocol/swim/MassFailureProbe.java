@@ -103,9 +103,9 @@ final class MassFailureProbe {
                 || (small ? isNeighbor.test(node) : context.links().isLinked(node));
         for (Peer peer : members.randomAlive(context.random(), Math.min(max, MAX_PROBES - dialled.size()), excluded)) {
             dialled.add(peer.node());
-            if (prober.dial(peer.node(), SuspicionReason.PROBE_FAILED, true)) {
-                pending.add(peer.node());
-            }
+            // A probe that is in flight already counts too: otherwise a wave of only such members would end the series.
+            prober.dial(peer.node(), SuspicionReason.PROBE_FAILED, true);
+            pending.add(peer.node());
         }
     }
 
