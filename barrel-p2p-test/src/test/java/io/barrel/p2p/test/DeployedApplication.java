@@ -163,10 +163,11 @@ final class DeployedApplication extends SimApplication {
             deferred.put(
                     change.key,
                     earlier.handle((result, failure) -> recorded.get()).thenCompose(stage -> stage));
-        } else if (change.key.isReminder() && isTimeInDoubt()) {
-            deferred.put(change.key, recorded.get().toCompletableFuture());
         } else {
-            recorded.get();
+            CompletionStage<?> answer = recorded.get();
+            if (change.key.isReminder() && isTimeInDoubt()) {
+                deferred.put(change.key, answer.toCompletableFuture());
+            }
         }
         return change;
     }
