@@ -174,6 +174,21 @@ class ClockStepTests {
     }
 
     @Test
+    void loneNodeWhoseClockIsSetBackKeepsTheTimesOfItsEarlierChanges() {
+        TestNode node = start(2, false);
+        nodes.stop(nodes.node(0));
+        nodes.advance(Duration.ofMinutes(11));
+        change(node);
+
+        nodes.clock(node, HOUR.negated());
+        seconds(40);
+        nodes.clock(node, Duration.ZERO);
+        nodes.restart(nodes.node(0));
+
+        allHaveTheChanges();
+    }
+
+    @Test
     void lastNodeOfAClusterThatWasAheadUndoesNoLaterWrite() {
         TestNode late = start(3, false);
         nodes.nodes().forEach(node -> nodes.clock(node, HOUR));

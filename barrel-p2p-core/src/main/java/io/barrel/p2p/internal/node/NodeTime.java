@@ -149,7 +149,12 @@ final class NodeTime {
             return stepped || step > 0 ? Change.STEPPED : resumed ? Change.RESUMED : Change.NONE;
         }
         hybridClock.resetIfAhead();
-        dataClock.resetIfAhead();
+        if (witnesses.connected() > 0) {
+            dataClock.resetIfAhead();
+        } else {
+            // The former time may have been right. Maps and reminders keep their timestamps until a peer tells.
+            dataClock.trust(dataClock.highWater());
+        }
         if (hybridClock.isAhead(incarnation)) {
             incarnation = hybridClock.now();
         }

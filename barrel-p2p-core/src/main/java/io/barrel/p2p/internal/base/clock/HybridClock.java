@@ -38,7 +38,7 @@ public final class HybridClock {
     private final long maxSkewMillis;
     private final AtomicLong last = new AtomicLong();
     private volatile long trusted;
-    private volatile boolean hasTrusted;
+    private volatile long trustedSince;
 
     /**
      * A clock that has seen no timestamp.
@@ -103,17 +103,19 @@ public final class HybridClock {
     /** As {@link #advanceTo}, and its time does not count as the future: the wall clock may be behind. One thread only. */
     public void trust(long timestamp) {
         advanceTo(timestamp);
+        if (trusted == 0) {
+            trustedSince = wallMillis.getAsLong();
+        }
         trusted = highWater();
-        hasTrusted = true;
     }
 
-    /** Ends {@link #trust}: the wall clock is right. Returns whether that was ever called. */
-    public boolean distrust() {
-        trusted = 0;
-        if (hasTrusted) {
+    /** Ends {@link #trust}: the wall clock is right. Returns the time at which the last trust began; 0 if none did. */
+    public long distrust() {
+        if (trusted != 0) {
+            trusted = 0;
             resetIfAhead();
         }
-        return hasTrusted;
+        return trustedSince;
     }
 
     /** Whether a timestamp is later than another. A timestamp from the future counts as earlier than all others. */

@@ -104,7 +104,7 @@ public final class RemindersClient implements Reminders, Capability {
             NotRunning notRunning,
             Function<ReplicaEntry, CompletionStage<Void>> copies) {
         this.running = running;
-        this.deferred = new DeferredReminderCalls(running::get);
+        this.deferred = new DeferredReminderCalls(running);
         this.claims = claims;
         this.leases = new TaskLeases(leases, this::submit, group -> activeRuns.stop(ReminderTopic.NAMES.name(group)));
         this.jobs = jobs;

@@ -23,7 +23,11 @@ final class FutureEntries {
 
     private final DurableEntryTable table;
     private final SyncPorts ports;
-    private final long startedWall;
+
+    /** When the entries were found: at the start, or when the clock was set back and nobody could be asked. */
+    private long foundAt;
+
+    private long trustedSince;
 
     /** Those that wait for new timestamps. Meanwhile, older entries of peers may replace them in the table. */
     private final Map<ByteString, ReplicaEntry> entries = new LinkedHashMap<>();
@@ -42,7 +46,7 @@ final class FutureEntries {
     FutureEntries(DurableEntryTable table, SyncPorts ports) {
         this.table = table;
         this.ports = ports;
-        this.startedWall = ports.wallMillis().getAsLong();
+        this.foundAt = ports.wallMillis().getAsLong();
     }
 
     /** An entry was read, and is about to be checked by the policy. */
@@ -76,13 +80,13 @@ final class FutureEntries {
 
     /** A neighbour or the shared store shows that this node's clock is not behind. */
     void onClockConfirmed() {
-        if (clockConfirmed) {
-            return;
-        }
         clockConfirmed = true;
-        if (!table.rules().clock().distrust()) {
+        long since = table.rules().clock().distrust();
+        if (since == trustedSince) {
             return;
         }
+        trustedSince = since;
+        foundAt = since;
         latestValid = 0;
         table.tree.walk(HashPrefix.ROOT, ByteString.EMPTY, entry -> {
             if (table.policy.isAhead(entry.version())) {
@@ -97,7 +101,7 @@ final class FutureEntries {
         entries.values().stream().filter(table.rules()::isClear).toList().forEach(table::expire);
     }
 
-    /** The copy has what its peers and the shared store have. */
+    /** The copy has what its peers and the shared store have, or is about to be handed over. */
     void onSynchronized() {
         starting = false;
         if (!entries.isEmpty()) {
@@ -107,12 +111,11 @@ final class FutureEntries {
     }
 
     /**
-     * Writes them in their order, as of the start of this node. If other nodes had an entry too, their version of its key
+     * Writes them in their order, as of when they were found. If other nodes had an entry too, their version of its key
      * stays, unless a clear before it was just written.
      */
     private void redate() {
-        long start =
-                HybridClock.timestamp(Math.min(startedWall, ports.wallMillis().getAsLong()));
+        long start = HybridClock.timestamp(Math.min(foundAt, ports.wallMillis().getAsLong()));
         long timestamp = Math.max(latestValid, start - entries.size() - 1);
         Set<ByteString> written = new HashSet<>();
         List<ReplicaEntry> ordered = entries.values().stream()

@@ -144,6 +144,10 @@ public final class Replica {
 
     private static void handle(Durable durable, ReplicaInput input) {
         if (input instanceof SyncInput of) {
+            if (of instanceof SyncInput.HandOver) {
+                durable.table().future.onClockConfirmed();
+                durable.table().future.onSynchronized();
+            }
             durable.synchronizer().handle(of);
         } else if (input instanceof ReplicaInput.NeighborUp up) {
             durable.table().future.onClockConfirmed();

@@ -61,7 +61,7 @@ final class SyncLog {
                     .addKeyValue("node", self)
                     .log(
                             "{} stored entries of {} are dated in the future, because a clock was ahead: run NTP."
-                                    + " They now count as written just before this start",
+                                    + " They now count as written when the clock was corrected",
                             future.entries(),
                             DurableStates.noun(stateName));
         } else if (notice instanceof SyncNotice.ForeignLineage foreign) {
