@@ -237,7 +237,8 @@ final class DeploymentChecker {
             record.exempt(Exemption.DUE_BY_CLOCK, reminder);
         }
         for (RecordedChange end : record.history(reminder.key)) {
-            boolean known = node.over.contains(end) || (end.value == null && node.disk.had(end));
+            boolean known = node.over.contains(end)
+                    || (end.value == null && node.disk.hadEndBefore(end, wall() - (cluster.now() - at)));
             if (at >= node.resumedAt && known && end.supersedes(reminder) && !record.exemptReturn(reminder, end)) {
                 violations.add(new Violation(Kind.FIRED_AGAIN, what + " after " + end));
             }

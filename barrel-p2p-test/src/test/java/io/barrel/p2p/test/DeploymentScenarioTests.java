@@ -16,7 +16,7 @@ class DeploymentScenarioTests {
     @ValueSource(
             longs = {
                 80, 124, 131, 171, 264, 368, 379, 417, 913, 1153, 1406, 1877, 3790, 4334, 4805, 5281, 6290, 6656, 7260,
-                7513, 7942, 7990
+                7513, 7942, 7990, 9009, 11720, 12304
             })
     void seedThatOnceFailedPasses(long seed) {
         assertThat(new DeploymentScenario(seed, DeploymentScenario.steps(seed)).violations())

@@ -21,6 +21,7 @@ final class DiskHistory {
     private final Map<EntryName, Long> deleted = new HashMap<>();
     private final Map<EntryName, Long> setAside = new HashMap<>();
     private final Map<EntryName, Long> endedReminders = new HashMap<>();
+    private final Map<EntryName, Long> endWrittenAt = new HashMap<>();
     private long mapsLineage;
     private long remindersLineage;
 
@@ -48,12 +49,18 @@ final class DiskHistory {
             got(key, madeAt);
             if (key.isReminder() && ScheduleCodec.forgottenFrom(entry) != 0) {
                 endedReminders.merge(key, madeAt, Math::max);
+                endWrittenAt.put(key, now);
             }
         } else if (change.stateName().equals(MapsReplica.NAME)) {
             mapsLineage = first;
         } else if (change.stateName().equals(ScheduleCodec.REPLICA)) {
             remindersLineage = first;
         }
+    }
+
+    /** Whether it had the cancellation or firing of a reminder before that true time. */
+    boolean hadEndBefore(RecordedChange end, long time) {
+        return had(end) && endWrittenAt.getOrDefault(end.key, Long.MAX_VALUE) < time;
     }
 
     /** The lineage of the copy to which a key belongs; 0 if none is on disk. */

@@ -100,9 +100,9 @@ final class ReplicaHistory {
         onDowntime(ranUntil);
     }
 
-    /** The node did not run from that time until now. */
+    /** The node did not run from that time until now. An earlier downtime stays, unless the horizon has passed it. */
     void onDowntime(long since) {
-        if (lineage != 0 && downSince == 0) {
+        if (lineage != 0 && (downSince == 0 || downSince < horizon)) {
             downSince = Math.max(since, horizon);
         }
         save();

@@ -43,7 +43,9 @@ final class TombstoneRetention {
     private long archivedBytes;
     private long activeBytes;
     private long heldUntil;
-    private long lateRemovalAt;
+
+    /** The oldest removal that has ended an entry here after its retention, during the present hold. */
+    private long oldestLate = Long.MAX_VALUE;
 
     /** Until this time, members may be absent that this node knew before its restart. */
     private long unknownMembersUntil;
@@ -125,7 +127,7 @@ final class TombstoneRetention {
     /** A removal has ended an entry here. */
     void onApplied(ReplicaEntry removal) {
         if (rules.changedAt(removal) <= retentionCutoff()) {
-            lateRemovalAt = wallMillis.getAsLong();
+            oldestLate = Math.min(oldestLate, rules.changedAt(removal));
             hold(HOLD_AFTER_LATE_REMOVAL_MILLIS);
         }
     }
@@ -155,8 +157,9 @@ final class TombstoneRetention {
         long now = wallMillis.getAsLong();
         // A hold that ends further ahead was set by a clock that was wrong.
         heldUntil = Math.min(heldUntil, now + HOLD_AFTER_START_MILLIS);
+        oldestLate = now < heldUntil ? oldestLate : Long.MAX_VALUE;
         // Peers ignore what is behind a horizon that was taken from them, so each comparison would find it again.
-        long whileHeld = Math.abs(now - lateRemovalAt) < HOLD_AFTER_LATE_REMOVAL_MILLIS ? 0 : horizon;
+        long whileHeld = Math.min(horizon, oldestLate - 1);
         cutoff = Math.min(now < heldUntil ? whileHeld : now, retentionCutoff());
         absence = ports.absent().longest(horizon, now).orElse(null);
         if (now < Math.min(unknownMembersUntil, heldUntil)) {
