@@ -25,6 +25,14 @@ class Replacements {
         run("blue-green", 3, 3, 20);
     }
 
+    /** With fewer entries, so that it takes less than an hour. */
+    @Test
+    void manyReplacements() throws Exception {
+        try (Rollout rollout = new Rollout(directory, "Replacements-many", 5_000, 1_000)) {
+            rollout.run(3, 1, Integer.getInteger("replacements", 200));
+        }
+    }
+
     private void run(String name, int replicas, int atOnce, int times) throws Exception {
         try (Rollout rollout = new Rollout(directory, "Replacements-" + name, 100_000, 20_000)) {
             rollout.run(replicas, atOnce, times);

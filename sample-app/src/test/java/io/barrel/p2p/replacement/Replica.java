@@ -1,5 +1,6 @@
 package io.barrel.p2p.replacement;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.sample.NodeProcess;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /** A process of {@link ReplicaApplication} that starts with an empty data directory. */
@@ -24,6 +26,7 @@ final class Replica implements AutoCloseable {
     private static final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
+    private final String name;
     private final NodeProcess process;
     private volatile int port;
     private volatile boolean terminated;
@@ -36,16 +39,19 @@ final class Replica implements AutoCloseable {
     Replica(Path shared, String name, Path logs) throws IOException {
         // The libraries of the sample, without the sample's settings.
         Path libraries = Path.of(System.getProperty("sample.unpacked")).resolveSibling("lib");
-        Path classes = Path.of(URI.create(ReplicaApplication.class
-                .getProtectionDomain()
-                .getCodeSource()
-                .getLocation()
-                .toString()));
+        Path classes = shared.resolve("application.jar");
+        boolean first = !Files.exists(classes);
+        if (first) {
+            pack(classes);
+        }
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                // The first one leaves an archive for class data sharing, which makes later starts cheaper.
+                (first ? "-XX:ArchiveClassesAtExit=" : "-XX:SharedArchiveFile=") + shared.resolve("classes.jsa"),
+                "-Xlog:disable",
                 "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 libraries + File.separator + "*" + File.pathSeparator + classes,
@@ -57,7 +63,22 @@ final class Replica implements AutoCloseable {
                 "--barrel.p2p.cookie=only-for-" + shared.getFileName(),
                 "--barrel.p2p.discovery.dir=" + shared.resolve("discovery"));
         builder.directory(Files.createDirectory(shared.resolve(name)).toFile());
+        this.name = name;
         this.process = NodeProcess.start(builder, logs.resolve(name + ".log"));
+    }
+
+    /** The JVM archives no classes of directories. */
+    private static void pack(Path jar) {
+        Path classes = Path.of(URI.create(ReplicaApplication.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
+        String directory = ReplicaApplication.class.getPackageName().replace('.', '/');
+        assertThat(ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(System.out, System.err, "cf", jar.toString(), "-C", classes.toString(), directory))
+                .isZero();
     }
 
     /** Waits for Spring Boot's default readiness probe. */
@@ -94,6 +115,11 @@ final class Replica implements AutoCloseable {
         return Integer.parseInt(send(request("/entries-in-runner")).body());
     }
 
+    /** Whether its application was told that another replica has left. */
+    boolean sawLeaveOf(Replica other) throws IOException, InterruptedException {
+        return send(request("/left")).body().lines().anyMatch(other.name::equals);
+    }
+
     /** Sends SIGTERM. */
     void terminate() {
         terminated = true;
@@ -109,7 +135,7 @@ final class Replica implements AutoCloseable {
     }
 
     List<String> warnings() {
-        return process.warnings();
+        return process.warnings().stream().map(line -> name + ": " + line).toList();
     }
 
     private HttpRequest.Builder request(String path) {

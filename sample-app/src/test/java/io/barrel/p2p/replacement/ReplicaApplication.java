@@ -1,14 +1,24 @@
 package io.barrel.p2p.replacement;
 
+import io.barrel.p2p.event.AuthenticationFailed;
+import io.barrel.p2p.event.DownReason;
+import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.MemberSuspected;
+import io.barrel.p2p.event.NodeEvent;
+import io.barrel.p2p.event.PeerDown;
 import io.barrel.p2p.map.ReplicatedMap;
 import io.barrel.p2p.schedule.Reminder;
 import io.barrel.p2p.spring.boot.map.P2pMaps;
 import io.barrel.p2p.spring.boot.schedule.P2pReminders;
+import io.barrel.p2p.spring.boot.schedule.ReminderListener;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
@@ -30,10 +40,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ReplicaApplication implements ApplicationRunner {
 
+    private static final Logger log = LoggerFactory.getLogger(ReplicaApplication.class);
     private static final String TOPIC = "orders";
 
     private final List<ReplicatedMap<String, String>> maps;
     private final P2pReminders reminders;
+    private final Set<String> left = ConcurrentHashMap.newKeySet();
     private volatile int entriesInRunner;
 
     ReplicaApplication(P2pMaps maps, P2pReminders reminders) {
@@ -47,10 +59,32 @@ class ReplicaApplication implements ApplicationRunner {
 
     @EventListener
     void listening(WebServerInitializedEvent event) {
-        LoggerFactory.getLogger(ReplicaApplication.class)
-                .info(
-                        "replica is up: see http://localhost:{}/",
-                        event.getWebServer().getPort());
+        log.info("replica is up: see http://localhost:{}/", event.getWebServer().getPort());
+    }
+
+    /** Every stop is orderly, so nothing may look like a failure. */
+    @EventListener
+    void onEvent(NodeEvent event) {
+        if (event instanceof MemberDown down && down.left()) {
+            left.add(down.node().name());
+        } else if (event instanceof MemberDown
+                || event instanceof MemberSuspected
+                || event instanceof AuthenticationFailed
+                || (event instanceof PeerDown lost
+                        && (lost.reason() == DownReason.NODEDOWN || lost.reason() == DownReason.REJECTED))) {
+            log.error("A failure was reported: {}", event);
+        }
+    }
+
+    @ReminderListener(TOPIC)
+    void fire(String value) {
+        log.error("A reminder has fired a day early: {}", value);
+    }
+
+    /** The replicas that were reported as having left, one on each line. */
+    @GetMapping("/left")
+    String left() {
+        return String.join("\n", left);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Replaces replicas as an orchestrator does, and compares the new ones with what clients were told. */
+/** Replaces replicas as an orchestrator does, and compares the new ones with what clients were told. No replica may log a warning. */
 final class Rollout implements AutoCloseable {
 
     private static final int BATCH = 1_000;
@@ -28,6 +28,10 @@ final class Rollout implements AutoCloseable {
     private final Clients clients;
     private final List<Replica> all = new ArrayList<>();
     private final List<Replica> serving = new ArrayList<>();
+
+    /** Warnings of replicas that have exited. */
+    private final List<String> warnings = new ArrayList<>();
+
     private final LongSummaryStatistics readyMillis = new LongSummaryStatistics();
     private final LongSummaryStatistics exitMillis = new LongSummaryStatistics();
 
@@ -56,6 +60,8 @@ final class Rollout implements AutoCloseable {
             System.out.println(name + ", " + time + " of " + times + ": " + this);
         }
         assertThat(clients.acknowledgedWhileDraining()).isPositive();
+        serving.forEach(replica -> warnings.addAll(replica.warnings()));
+        assertThat(warnings).isEmpty();
     }
 
     private void fill(String prefix, int count) throws IOException, InterruptedException {
@@ -93,9 +99,14 @@ final class Rollout implements AutoCloseable {
             replica.awaitExit();
             serving.remove(replica);
             clients.remove(replica);
+            warnings.addAll(replica.warnings());
         }
         readyMillis.accept(TimeUnit.NANOSECONDS.toMillis(ready - began));
         exitMillis.accept(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ready));
+        for (Replica replica : serving) {
+            old.forEach(gone ->
+                    await().atMost(Replica.PATIENCE).pollDelay(Duration.ZERO).until(() -> replica.sawLeaveOf(gone)));
+        }
         for (Replica replica : started) {
             // The clients have changed entries meanwhile, but cannot have removed more than half.
             assertThat(replica.entriesInRunner()).isGreaterThan((keys + reminders) / 2);
@@ -128,7 +139,7 @@ final class Rollout implements AutoCloseable {
                         clients.acknowledgedWhileDraining(),
                         times(readyMillis),
                         times(exitMillis),
-                        all.stream().mapToInt(one -> one.warnings().size()).sum());
+                        warnings.size());
     }
 
     private static String times(LongSummaryStatistics millis) {
