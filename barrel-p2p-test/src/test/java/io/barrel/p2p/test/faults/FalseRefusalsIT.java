@@ -104,10 +104,16 @@ class FalseRefusalsIT {
         assertThat(cluster.network().refusals(1)).isGreaterThan(before);
         assertNoneWasMarkedDead();
 
+        // Until the estimates of the round-trip time have recovered from the pauses.
+        ProcessCluster.pass(Duration.ofSeconds(10));
         long killedAt = System.currentTimeMillis();
         cluster.kill(List.of(3));
         cluster.awaitRosters();
-        System.out.println("Marked dead behind the filter after " + (System.currentTimeMillis() - killedAt) + " ms");
+        cluster.running().stream()
+                .flatMap(node -> node.events().stream())
+                .filter(event -> event.type().equals("dead"))
+                .forEach(event ->
+                        System.out.println("Marked dead " + (event.epochMillis() - killedAt) + " ms after the kill"));
     }
 
     private void start() {
