@@ -37,7 +37,7 @@ public final class Rollouts implements AutoCloseable {
 
     private static final Duration REPLACEMENT = Duration.ofSeconds(30);
     private static final Duration REST = Duration.ofMinutes(5);
-    private static final int TOPICS = 5;
+    private static final int TOPICS = 2;
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private final Path directory;

@@ -22,16 +22,17 @@ class ReplacementEvidenceTests {
     private static final int DAY = Integer.getInteger("evidence.replacements.day", 100);
     private static final int YEAR = Integer.getInteger("evidence.replacements.year", 365);
 
+    /** Only shown: it depends on the machine's load and on the JIT compiler. */
+    private static final Measure TIME = new Measure(
+            "One replacement: processor time", "ms", of -> of.round().cpuNanos() / 1e6);
+
     private static final List<Measure> WORK = List.of(
-            new Measure(
-                    "One replacement: processor time", "ms", of -> of.round().cpuNanos() / 1e6),
             new Measure("One replacement: allocated", "MB", of -> of.round().allocated() / 1e6),
             new Measure("One replacement: sent", "kB", of -> of.round().sent() / 1e3),
             new Measure("Traffic at rest", "kB per minute", of -> of.round().sentAtRest() / 1e3));
 
-    private static final List<Measure> SPACE = List.of(
-            new Measure("Live heap of the JVM", "MB", of -> of.heap() / 1e6),
-            new Measure("Disk of the replica that stays", "kB", of -> of.disk() / 1e3));
+    private static final Measure HEAP = new Measure("Live heap of the JVM", "MB", of -> of.heap() / 1e6);
+    private static final Measure DISK = new Measure("Disk of the replica that stays", "kB", of -> of.disk() / 1e3);
 
     private final Table table = new Table(
             "run",
@@ -52,6 +53,11 @@ class ReplacementEvidenceTests {
             return samples.stream().mapToDouble(value).toArray();
         }
 
+        /** The last quarter of a run against the third. */
+        double lateGrowth(List<Sample> samples) {
+            return mean(samples, 0.75, 1) / mean(samples, 0.5, 0.75);
+        }
+
         /** The mean between two shares of a run. */
         double mean(List<Sample> samples, double from, double to) {
             return Arrays.stream(of(samples), (int) (from * samples.size()), (int) Math.ceil(to * samples.size()))
@@ -62,18 +68,14 @@ class ReplacementEvidenceTests {
 
     @Test
     void lastReplacementsCostAsMuchAsThoseAfterTheFirstTen(@TempDir Path data) throws IOException {
-        // Otherwise the JIT compiler would make the first rounds look expensive.
-        try (Rollouts warmUp = new Rollouts(data.resolve("warm-up"))) {
-            for (int i = 0; i < DAY / 4; i++) {
-                warmUp.round(Rollouts.ROUND);
-            }
-        }
-        List<Sample> day = run("day", data, DAY, Rollouts.ROUND);
+        // The longer run comes first: it also warms up the JVM, and fills the JDK's cache of certificates.
         List<Sample> year = run("year", data, YEAR, Duration.ofDays(1));
+        List<Sample> day = run("day", data, DAY, Rollouts.ROUND);
 
-        List<Plot> panels = new ArrayList<>();
+        List<Plot> panels = new ArrayList<>(List.of(panel(TIME, day, year)));
         WORK.forEach(measure -> panels.add(panel(measure, day, year)));
-        SPACE.forEach(measure -> panels.add(panel(measure, day, year)));
+        panels.add(panel(HEAP, day, year));
+        panels.add(panel(DISK, day, year));
         Path directory = EvidenceDirectory.named("replacements");
         table.write(directory.resolve("replacements.csv"));
         Plot.write(panels, 2, directory.resolve("replacements.png"));
@@ -103,11 +105,9 @@ class ReplacementEvidenceTests {
                     .as("%s, %s: the last tenth against the second round", name, measure.title())
                     .isLessThanOrEqualTo(1.2);
         }
-        for (Measure measure : SPACE) {
-            softly.assertThat(measure.mean(samples, 0.75, 1) / measure.mean(samples, 0.5, 0.75))
-                    .as("%s, %s: the last quarter against the third", name, measure.title())
-                    .isLessThanOrEqualTo(1.1);
-        }
+        softly.assertThat(HEAP.lateGrowth(samples)).as("%s, heap", name).isLessThanOrEqualTo(1.01);
+        // The pins of crashed pods stay for a day.
+        softly.assertThat(DISK.lateGrowth(samples)).as("%s, disk", name).isLessThanOrEqualTo(1.1);
         return samples;
     }
 

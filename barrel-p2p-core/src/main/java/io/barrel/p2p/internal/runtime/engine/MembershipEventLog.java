@@ -36,7 +36,7 @@ final class MembershipEventLog {
     static final int MAX_NAMES = 8;
 
     /** How many members are remembered as gone, so that they can be logged as back. */
-    static final int MAX_GONE = 4_096;
+    static final int MAX_GONE = 1_024;
 
     // The documented name of the logger of these events.
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.engine.Overlay");

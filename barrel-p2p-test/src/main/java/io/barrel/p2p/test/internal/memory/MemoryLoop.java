@@ -40,6 +40,7 @@ final class MemoryLoop implements Loop {
             throw new RejectedExecutionException("the loop is closed");
         }
         VirtualTime.Task scheduled = process.after(delayMillis, () -> run(task));
+        scheduled.loop = this;
         return scheduled::cancel;
     }
 
@@ -59,6 +60,7 @@ final class MemoryLoop implements Loop {
 
     void close() {
         closed = true;
+        process.time().dropTasksOf(this);
     }
 
     private void run(Runnable task) {

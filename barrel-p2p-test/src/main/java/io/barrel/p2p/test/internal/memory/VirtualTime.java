@@ -9,6 +9,7 @@ import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Time that passes only when it is advanced, and the tasks that are due. Tasks that are due in the same millisecond run
@@ -34,6 +35,9 @@ public final class VirtualTime {
         private final long sequence;
         private final Runnable run;
         private volatile boolean cancelled;
+
+        /** The loop on which it runs, if any. */
+        volatile @Nullable MemoryLoop loop;
 
         Task(long due, long sequence, Runnable run) {
             this.due = due;
@@ -97,6 +101,13 @@ public final class VirtualTime {
         Task task = new Task(due, nextSequence++, run);
         tasks.add(task);
         return task;
+    }
+
+    /** Drops the tasks of a closed loop, which would keep its node in the heap until they are due. */
+    void dropTasksOf(MemoryLoop loop) {
+        if (isOwnerThread()) {
+            tasks.removeIf(task -> task.loop == loop);
+        }
     }
 
     /** Lets time pass and runs the tasks that are due. */
