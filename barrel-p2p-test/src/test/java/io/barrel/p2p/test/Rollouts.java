@@ -1,6 +1,7 @@
 package io.barrel.p2p.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.sun.management.ThreadMXBean;
 import io.barrel.p2p.BarrelP2p;
@@ -16,6 +17,8 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +40,7 @@ public final class Rollouts implements AutoCloseable {
 
     private static final Duration REPLACEMENT = Duration.ofSeconds(30);
     private static final Duration REST = Duration.ofMinutes(5);
-    private static final int TOPICS = 2;
+
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private final Path directory;
@@ -80,9 +83,7 @@ public final class Rollouts implements AutoCloseable {
     }
 
     private void deploy(BarrelP2p node) {
-        for (int i = 0; i < TOPICS; i++) {
-            node.reminders().handle("topic-" + i, occurrence -> reminded++);
-        }
+        node.reminders().handle("mail", occurrence -> reminded++);
         node.schedules().schedule("report", Recurrence.every(Duration.ofHours(1)), occurrence -> jobRuns++);
         node.shards().join("orders", ShardOptions.builder().partitions(16).build(), new ShardListener() {
             @Override
@@ -136,7 +137,7 @@ public final class Rollouts implements AutoCloseable {
         TestNode pod = cluster.add();
         deploy(pod.p2p());
         cluster.advance(Duration.ofSeconds(7));
-        serve(pod, index);
+        serve(pod);
         TestNode old = cluster.node(1);
         if (index == 0) {
             cluster.crash(old);
@@ -149,7 +150,7 @@ public final class Rollouts implements AutoCloseable {
     }
 
     /** The names are new each day, so that tombstones accumulate until their retention ends. */
-    private void serve(TestNode pod, int index) {
+    private void serve(TestNode pod) {
         String name = "day-" + cluster.now().toDays();
         assertThat(map(pod).get("replaced").orElse("0")).isEqualTo(String.valueOf(replaced));
         map(pod).put("replaced", String.valueOf(replaced + 1))
@@ -160,7 +161,7 @@ public final class Rollouts implements AutoCloseable {
                 .join();
         pod.p2p()
                 .reminders()
-                .schedule("topic-" + index % TOPICS, name, Reminder.in(Duration.ofSeconds(15)))
+                .schedule("mail", name, Reminder.in(Duration.ofSeconds(15)))
                 .toCompletableFuture()
                 .join();
         Lease lock = pod.p2p().locks().acquire(name, REPLACEMENT, Duration.ZERO, null);
@@ -175,6 +176,9 @@ public final class Rollouts implements AutoCloseable {
     /** The live heap of this JVM in bytes, without the events that the test kit has recorded. */
     public long heap() {
         cluster.log.clear();
+        // This call empties the JDK's cache of the last 750 certificates.
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> CertificateFactory.getInstance("X.509").generateCertificate(null));
         ManagementFactory.getMemoryMXBean().gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
