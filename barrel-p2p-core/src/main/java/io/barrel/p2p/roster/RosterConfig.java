@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param suspicionTimeout how long a suspicion with one accuser stays open, 100 ms to 5 min
  * @param suspicionMin how long one with three or more accusers stays open, at most {@code suspicionTimeout}
  * @param probePeriod time between two probes of a random member without a link, 1 s to 1 h
- * @param deadRetention how long a member that is dead or left stays in the member list, 1 min to 30 days
+ * @param deadRetention how long a member that is dead or left stays in the member list, 1 min to 30 days. Only the
+ *     latest 10,000 that are dead and 32 that left stay for more than some minutes
  */
 public record RosterConfig(
         Duration suspicionTimeout, Duration suspicionMin, Duration probePeriod, Duration deadRetention) {
