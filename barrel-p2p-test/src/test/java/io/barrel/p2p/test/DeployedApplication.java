@@ -191,7 +191,7 @@ final class DeployedApplication extends SimApplication {
 
     private void made(RecordedChange change) {
         long at = Math.min(change.calledAt, earliestTime());
-        change.made(at, host.believedAhead == 0 ? at : RecordedChange.NEVER);
+        change.made(at, host.believedAhead == 0 && !host.stampsAhead ? at : RecordedChange.NEVER);
         change.tick = cluster.now();
         change.clockAhead = host.clockAhead;
         change.believedAhead = host.believedAhead;

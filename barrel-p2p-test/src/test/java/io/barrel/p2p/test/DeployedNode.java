@@ -39,6 +39,9 @@ final class DeployedNode {
     /** How much of that it may believe, also for a while after the correction. */
     long believedAhead;
 
+    /** Whether its timestamps may be ahead: it has believed such a clock, and no peer has confirmed the correction. */
+    boolean stampsAhead;
+
     /** A peer has had the time to confirm its writes until this virtual time. */
     long confirmedUntil = -1;
 

@@ -327,12 +327,8 @@ final class Deployment implements SimProtocols.Listener {
 
     /** Sets the clock of a node ahead, or behind if negative. It may believe it unless a neighbour contradicts it. */
     void setClock(DeployedNode node, Duration ahead) {
-        boolean contradicted = node.serves()
-                && Math.abs(ahead.toMillis()) > SimSettings.MAX_CLOCK_DIFFERENCE
-                && nodes.stream()
-                        .anyMatch(peer -> node.reaches(peer)
-                                && cluster.hasActive(node.index, peer.index)
-                                && cluster.hasActive(peer.index, node.index));
+        boolean contradicted =
+                node.serves() && Math.abs(ahead.toMillis()) > SimSettings.MAX_CLOCK_DIFFERENCE && hasNeighbour(node);
         addToTrace("clock of " + node + " " + ahead + (contradicted ? "" : ", believed"));
         checker.disturbed();
         node.clockAhead = ahead.toMillis();
@@ -342,6 +338,13 @@ final class Deployment implements SimProtocols.Listener {
             checker.believed(node.believedAhead);
         }
         protocols.clock(node.index, ahead);
+    }
+
+    private boolean hasNeighbour(DeployedNode node) {
+        return nodes.stream()
+                .anyMatch(peer -> node.reaches(peer)
+                        && cluster.hasActive(node.index, peer.index)
+                        && cluster.hasActive(peer.index, node.index));
     }
 
     void correctClock(DeployedNode node) {
@@ -354,13 +357,22 @@ final class Deployment implements SimProtocols.Listener {
         checker.regrouped();
     }
 
-    /** Gives a node the time to notice the correction of its clock. Later changes must win over all that it made. */
+    /** Gives a node the time to notice the correction of its clock.  */
     void awaitCorrection(DeployedNode node) {
         advance(CORRECTION_MILLIS);
         checker.believed(node.believedAhead);
+        node.stampsAhead = node.believedAhead > SimSettings.MAX_CLOCK_DIFFERENCE;
         node.believedAhead = 0;
-        record.changes().forEach(change -> change.madeUntil = Math.min(change.madeUntil, wall()));
+        if (!node.stampsAhead || !node.isUp()) {
+            restoreOrder(node);
+        }
         advance(1);
+    }
+
+    /** Later changes must win over all that a node has made by a wrong clock. */
+    private void restoreOrder(DeployedNode node) {
+        node.stampsAhead = false;
+        record.changes().forEach(change -> change.madeUntil = Math.min(change.madeUntil, wall()));
     }
 
     /** The true time of day. */
@@ -374,6 +386,12 @@ final class Deployment implements SimProtocols.Listener {
         while (cluster.now() < end) {
             boolean starting = false;
             for (DeployedNode node : nodes) {
+                if (node.stampsAhead
+                        && node.serves()
+                        && hasNeighbour(node)
+                        && node.application().isSynchronized()) {
+                    restoreOrder(node);
+                }
                 starting |= !node.ready && node.serves() && cluster.isUp(node.index) && !becomesReady(node);
             }
             cluster.settle(Duration.ofMillis(Math.min(end - cluster.now(), starting ? POLL_MILLIS : millis)));

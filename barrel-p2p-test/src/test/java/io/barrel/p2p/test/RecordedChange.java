@@ -97,7 +97,9 @@ final class RecordedChange {
 
     /** Whether it ends or replaces a value, whatever the clocks were. */
     boolean supersedes(RecordedChange write) {
-        return finishes == write || madeAt > write.madeUntil;
+        return finishes == write
+                || madeAt > write.madeUntil
+                || (origin == write.origin && finishes == null && madeAt > write.madeAt && write.believedAhead >= 0);
     }
 
     /** The time from which the retention of its tombstone counts. */

@@ -109,6 +109,11 @@ public final class HybridClock {
         trusted = highWater();
     }
 
+    /** Whether a timestamp follows those that are trusted, so that it may not show when it was made. */
+    public boolean isAfterTrusted(long timestamp) {
+        return trusted != 0 && timestamp > trusted && aheadMillis(timestamp) > maxSkewMillis;
+    }
+
     /** Ends {@link #trust}: the wall clock is right. Returns the time at which the last trust began; 0 if none did. */
     public long distrust() {
         if (trusted != 0) {

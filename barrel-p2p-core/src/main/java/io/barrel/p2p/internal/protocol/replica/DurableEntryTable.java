@@ -255,6 +255,7 @@ final class DurableEntryTable extends EntryTable {
 
     @Override
     void onChanged(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
+        future.onChanged(before, after);
         account(before, after);
         if (after != null) {
             history.beforeWrite();

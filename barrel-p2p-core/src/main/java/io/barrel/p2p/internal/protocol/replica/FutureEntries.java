@@ -4,11 +4,13 @@ import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that a starting node finds on its disk or in the shared store, and that are from the future: either their
@@ -31,6 +33,9 @@ final class FutureEntries {
 
     /** Those that wait for new timestamps. Meanwhile, older entries of peers may replace them in the table. */
     private final Map<ByteString, ReplicaEntry> entries = new LinkedHashMap<>();
+
+    /** By timestamp, the wall clock's time of the entries in the table that were written after trusted ones. */
+    private final Map<Long, Long> writtenAt = new HashMap<>();
 
     /** The latest timestamp that was stored, and the latest that needs no change. */
     private long latestStored;
@@ -74,6 +79,19 @@ final class FutureEntries {
         entries.remove(key);
     }
 
+    /** An entry of the table has changed. */
+    void onChanged(@Nullable ReplicaEntry before, @Nullable ReplicaEntry after) {
+        if (after != null && table.rules().clock().isAfterTrusted(timestamp(after))) {
+            writtenAt.putIfAbsent(timestamp(after), ports.wallMillis().getAsLong());
+        }
+        if (before != null
+                && !writtenAt.isEmpty()
+                && entries.isEmpty()
+                && (after == null || timestamp(after) != timestamp(before))) {
+            writtenAt.remove(timestamp(before));
+        }
+    }
+
     Set<ByteString> keys() {
         return entries.keySet();
     }
@@ -111,7 +129,7 @@ final class FutureEntries {
     }
 
     /**
-     * Writes them in their order, as of when they were found. If other nodes had an entry too, their version of its key
+     * Writes them in their order, as of when they were found or, if later, written. If other nodes had an entry too, their version of its key
      * stays, unless a clear before it was just written.
      */
     private void redate() {
@@ -121,8 +139,13 @@ final class FutureEntries {
         List<ReplicaEntry> ordered = entries.values().stream()
                 .sorted(Comparator.comparing(ReplicaEntry::version, ByteString.unsignedLexicographicalComparator()))
                 .toList();
+        Map<Long, Long> times = new HashMap<>(writtenAt);
         entries.clear();
+        writtenAt.clear();
         for (ReplicaEntry entry : ordered) {
+            long wall = Math.min(
+                    times.getOrDefault(timestamp(entry), 0L), ports.wallMillis().getAsLong());
+            timestamp = Math.max(timestamp, HybridClock.timestamp(wall));
             ReplicaEntry held = table.tree.get(entry.key());
             ByteString version = ByteString.copyFrom(
                             ByteBuffer.allocate(Long.BYTES).putLong(++timestamp).flip())
