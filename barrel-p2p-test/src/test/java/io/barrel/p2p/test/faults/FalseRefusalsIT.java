@@ -127,6 +127,8 @@ class FalseRefusalsIT {
 
     private void pause(int node, Duration time) {
         cluster.node(node).freeze();
+        // The others miss an acknowledgement at once, not only with their next keep-alive.
+        cluster.awake().forEach(other -> other.publish("paused"));
         ProcessCluster.pass(time);
         cluster.thawAll();
         awaitComplete();
