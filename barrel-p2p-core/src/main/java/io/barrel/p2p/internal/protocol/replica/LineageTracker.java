@@ -119,6 +119,7 @@ final class LineageTracker {
         int dropped = table.setAside(inDoubt);
         setAside += dropped;
         history.raiseHorizon(other.horizon());
+        table.retention().onLateRemovalsPassedOn();
         reportUnconfirmed();
         history.onSyncCompleted();
         return dropped;

@@ -136,6 +136,11 @@ final class TombstoneRetention {
         heldUntil = Math.max(heldUntil, wallMillis.getAsLong() + Math.min(millis, retentionMillis));
     }
 
+    /** A peer with a later horizon has got the late removals, and holds those that others need. */
+    void onLateRemovalsPassedOn() {
+        oldestLate = Long.MAX_VALUE;
+    }
+
     /** The time until which removals are older than their retention. */
     private long retentionCutoff() {
         long step = Math.min(STEP_MILLIS, retentionMillis / 10);
