@@ -142,7 +142,8 @@ public final class ReplicaEntry implements Comparable<ReplicaEntry> {
     /** The order of entries in a replica: by the key's hash, unsigned, then by the key. */
     int comparePosition(long otherHash, ByteString otherKey) {
         int byHash = Long.compareUnsigned(keyHash, otherHash);
-        return byHash != 0 ? byHash : BYTES.compare(key(), otherKey);
+        // Equal hashes nearly always mean equal keys, which is quicker to test than their order.
+        return byHash != 0 || key().equals(otherKey) ? byHash : BYTES.compare(key(), otherKey);
     }
 
     /**

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when changes are written to a disk or a database. Those that a caller waits for are written at once, or after
- * the batch in flight, so many writers share a transaction. Others linger for {@value #LINGER_MILLIS} ms, or until they
- * reach a megabyte. After a failure, it retries every second. On the loop.
+ * the batch in flight, so many writers share a transaction. Others linger, by default for {@value #LINGER_MILLIS} ms,
+ * or until they reach a megabyte. After a failure, it retries every second. On the loop.
  */
 final class GroupCommit<B extends GroupCommit.Batch<B>> {
 
@@ -40,6 +40,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
 
     private B pending;
     private @Nullable B inFlight;
+    private long lingerMillis = LINGER_MILLIS;
     private long begunMicros;
     private Loop.@Nullable Cancellable next;
     private boolean failing;
@@ -85,6 +86,10 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         this.pending = batches.get();
     }
 
+    void setLinger(long millis) {
+        lingerMillis = millis;
+    }
+
     /** The batch that takes changes. Call {@link #schedule} after adding one. */
     B pending() {
         return pending;
@@ -119,7 +124,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         if (!failing && (pending.isAwaited() || pending.bytes() >= MAX_BATCH_BYTES)) {
             write();
         } else if (next == null) {
-            next = loop.schedule(this::write, failing ? RETRY_MILLIS : pending.lingerMillis());
+            next = loop.schedule(this::write, failing ? RETRY_MILLIS : Math.max(lingerMillis, pending.lingerMillis()));
         }
     }
 

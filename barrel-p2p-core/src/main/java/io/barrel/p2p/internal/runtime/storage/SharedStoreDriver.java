@@ -111,10 +111,10 @@ public final class SharedStoreDriver {
                 config,
                 directory,
                 () -> requests.post(this::onCommitsLost),
-                foreign ->
-                        requests.post(foreign ? () -> refuseWrites(LostCommitDetector.FOREIGN) : this::releaseWrites));
+                foreign -> requests.post(() -> writer.setForeign(foreign)));
         this.restores = new RestoreMonitor(detector, calls, loop, this::reconcile);
         this.endedReminders = new EndedReminders(disk, IncidentFile.in(directory), view);
+        disk.setSecondary();
     }
 
     /** An entry of this node's copy has changed, whichever node wrote it. */
@@ -246,7 +246,7 @@ public final class SharedStoreDriver {
         listener.run();
     }
 
-    /** Whether {@link #refuseWrites} is in force. */
+    /** Whether {@link #refuseWrites} is in force, or the tables are those of another cluster. */
     public boolean isRefused() {
         return writer.isRefused();
     }

@@ -38,6 +38,7 @@ final class SharedStoreWriter {
     private final GroupCommit<Rows> commits;
 
     private boolean held;
+    private @Nullable StoreException foreign;
     private @Nullable StoreException refusal;
     private @Nullable StoreException problem;
 
@@ -93,7 +94,7 @@ final class SharedStoreWriter {
             Runnable changed) {
         this.calls = calls;
         this.view = view;
-        this.commits = new GroupCommit<>(loop, Rows::new, batch -> batch.size > 0 && !held, this::write);
+        this.commits = new GroupCommit<>(loop, Rows::new, batch -> batch.size > 0 && !isHeld(), this::write);
         this.clock = clock;
         this.maxBytes = maxBytes;
         this.changed = changed;
@@ -118,13 +119,24 @@ final class SharedStoreWriter {
 
     /** Completes a call when the store has all rows of a state that were added until now. */
     void await(String stateName, LoopCall<Void> caller) {
-        commits.await(stateName, caller, refusal != null ? refusal : problem);
+        commits.await(stateName, caller, foreign != null ? foreign : refusal != null ? refusal : problem);
     }
 
     /** Sets whether rows stay in memory. With a refusal, their callers fail instead of waiting. */
     void hold(boolean hold, @Nullable StoreException failure) {
         held = hold;
         refusal = failure;
+        onHoldChanged(failure);
+    }
+
+    /** While the tables are those of another cluster, rows stay in memory and their callers fail, whatever {@link #hold} says. */
+    void setForeign(boolean isForeign) {
+        foreign = isForeign ? new StoreException(StoreException.Reason.FAILED, LostCommitDetector.FOREIGN, null) : null;
+        onHoldChanged(foreign);
+        changed.run();
+    }
+
+    private void onHoldChanged(@Nullable StoreException failure) {
         if (failure != null) {
             commits.pending().fail(failure);
         }
@@ -132,7 +144,11 @@ final class SharedStoreWriter {
     }
 
     boolean isRefused() {
-        return refusal != null;
+        return refusal != null || foreign != null;
+    }
+
+    private boolean isHeld() {
+        return held || foreign != null;
     }
 
     /** Whether the store has all rows that were added. */
@@ -197,6 +213,6 @@ final class SharedStoreWriter {
         Rows last = commits.unwritten();
         SharedStore.SkewLimit limit = clock.get();
         Consumer<SharedStore> write = store -> last.writeTo(store, limit);
-        calls.close(problem == null && !held ? write.andThen(then) : store -> {}, graceMillis);
+        calls.close(problem == null && !isHeld() ? write.andThen(then) : store -> {}, graceMillis);
     }
 }

@@ -45,6 +45,9 @@ public final class StoreWriter {
      */
     private static final int BYTES_PER_DEFERRED = 128;
 
+    /** How long changes linger if a database has them sooner. */
+    static final long SECONDARY_LINGER_MILLIS = 200;
+
     /** How many entries are restored in one task of the loop. */
     private static final int RESTORE_BATCH_SIZE = 512;
 
@@ -108,6 +111,11 @@ public final class StoreWriter {
         if (content.damaged() != null) {
             loop.execute(() -> machine.accept(new NodeInput.RewriteAll()));
         }
+    }
+
+    /** A database acknowledges the writes, so the disk takes them in fewer commits. */
+    void setSecondary() {
+        commits.setLinger(SECONDARY_LINGER_MILLIS);
     }
 
     /** An entry has changed. */

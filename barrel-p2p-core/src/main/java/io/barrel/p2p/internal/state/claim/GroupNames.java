@@ -46,7 +46,12 @@ public final class GroupNames {
         if (length == 0 || length > maxLength) {
             return " must have 1 to " + maxLength + " bytes of UTF-8, this one has " + length;
         }
-        return name.chars().anyMatch(Character::isISOControl) ? " must not contain control characters" : null;
+        for (int i = 0; i < name.length(); i++) {
+            if (Character.isISOControl(name.charAt(i))) {
+                return " must not contain control characters";
+            }
+        }
+        return null;
     }
 
     /** Whether a group is of this kind. */

@@ -3,14 +3,12 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.support.JdbcUtils;
 
 /**
@@ -23,7 +21,7 @@ public final class AutoCommitConnection implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.AutoCommitConnection");
 
-    /** How long a statement may wait for a response. */
+    /** How long a statement may wait for a response: longer than a run waits for the lock of its duplicate. */
     static final int NETWORK_TIMEOUT_MILLIS = 15_000;
 
     /** The query timeout, which also ends the statement on the server, comes at least this much earlier. */
@@ -38,6 +36,13 @@ public final class AutoCommitConnection implements AutoCloseable {
     public interface Work<T extends @Nullable Object> {
         T run(JdbcTemplate jdbc);
     }
+
+    /**
+     * Queries whose result no default of the session spoils, on tables that no transaction of the application writes. They
+     * are sent without the statements that override those defaults.
+     */
+    @FunctionalInterface
+    interface PlainRead<T> extends Work<T> {}
 
     /** A connection, and the settings with which it goes back: not every pool resets them. */
     private record Borrowed(Connection connection, SessionTemplate jdbc, boolean autoCommit, int networkTimeout) {}
@@ -86,15 +91,11 @@ public final class AutoCommitConnection implements AutoCloseable {
     }
 
     private Borrowed borrow() {
-        // The proxy would hand out the connection of the caller's transaction, and auto-commit would commit that.
-        DataSource dataSource = database.dataSource() instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : database.dataSource();
         Dialect dialect = database.dialect();
         int querySeconds = Math.max(1, (timeoutMillis - CANCEL_MILLIS) / 1_000);
         Connection connection = null;
         try {
-            connection = dataSource.getConnection();
+            connection = database.targetDataSource().getConnection();
             int networkTimeout = connection.getNetworkTimeout();
             connection.setNetworkTimeout(Runnable::run, timeoutMillis);
             boolean autoCommit = connection.getAutoCommit();

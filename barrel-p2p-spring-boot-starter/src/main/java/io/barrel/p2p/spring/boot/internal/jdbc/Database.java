@@ -3,13 +3,18 @@ package io.barrel.p2p.spring.boot.internal.jdbc;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -66,6 +71,13 @@ public final class Database {
         return dataSource;
     }
 
+    /** The same without a transaction-aware proxy, which would hand out the connection of the caller's transaction. */
+    DataSource targetDataSource() {
+        return dataSource instanceof TransactionAwareDataSourceProxy proxy
+                ? Objects.requireNonNull(proxy.getTargetDataSource())
+                : dataSource;
+    }
+
     /** Whether this node may write to the tables. */
     public ClusterAdmission admission() {
         return admission;
@@ -109,6 +121,18 @@ public final class Database {
     /** A template whose statements join the transaction of the calling thread. */
     public JdbcTemplate transactional() {
         return new JdbcTemplate(dataSource);
+    }
+
+    /** Reads or changes settings of the calling thread's connection, without the proxy that a template would make for it. */
+    <T> T withTransactionConnection(ConnectionCallback<T> work) {
+        Connection connection = DataSourceUtils.getConnection(dataSource);
+        try {
+            return work.doInConnection(connection);
+        } catch (SQLException e) {
+            throw new DataAccessResourceFailureException("The connection of the transaction has failed", e);
+        } finally {
+            DataSourceUtils.releaseConnection(connection, dataSource);
+        }
     }
 
     /** Runs statements on a connection from the pool, as an {@link AutoCommitConnection} does. */

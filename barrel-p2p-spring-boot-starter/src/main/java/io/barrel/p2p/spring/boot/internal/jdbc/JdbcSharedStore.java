@@ -241,7 +241,10 @@ public final class JdbcSharedStore implements SharedStore {
     }
 
     private <T> List<T> query(String sql, RowMapper<T> mapper, List<Object> arguments) {
-        return call(jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray()));
+        AutoCommitConnection.PlainRead<List<T>> read =
+                jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray());
+        // Elsewhere, a session may read uncommitted rows or truncate results.
+        return call(database.dialect() == Dialect.POSTGRESQL ? read : read::run);
     }
 
     /** A conflict with another node is retried. */

@@ -1,5 +1,7 @@
 package io.barrel.p2p.spring.boot.internal.jdbc;
 
+import static io.barrel.p2p.spring.boot.internal.jdbc.AutoCommitConnection.NETWORK_TIMEOUT_MILLIS;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -9,9 +11,6 @@ import org.slf4j.LoggerFactory;
 public final class NetworkTimeout {
 
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.jdbc.NetworkTimeout");
-
-    /** Longer than a run waits for the lock of its duplicate. */
-    private static final int MILLIS = 15_000;
 
     private final Connection connection;
 
@@ -25,8 +24,8 @@ public final class NetworkTimeout {
     /** Sets ours, unless the application's is shorter. */
     public void apply() throws SQLException {
         int own = connection.getNetworkTimeout();
-        if (own == 0 || own > MILLIS) {
-            connection.setNetworkTimeout(Runnable::run, MILLIS);
+        if (own == 0 || own > NETWORK_TIMEOUT_MILLIS) {
+            connection.setNetworkTimeout(Runnable::run, NETWORK_TIMEOUT_MILLIS);
             replaced = own;
         }
     }

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.ResultSetExtractor;
 import org.springframework.jdbc.core.RowCallbackHandler;
 import org.springframework.jdbc.core.RowMapper;
 
@@ -69,7 +70,7 @@ public final class OutboxTable {
     /** Whether the transaction of the calling thread is in the database from which rows are read. Needs no round trip. */
     public boolean isInTransactionDatabase() {
         Location known = location;
-        String url = transactional.execute(Routing::url);
+        String url = database.withTransactionConnection(Routing::url);
         if (known == null || Routing.isSameDatabase(known.url(), url)) {
             return true;
         }
@@ -98,7 +99,7 @@ public final class OutboxTable {
                 timeout.restore();
             }
         };
-        return transactional.execute(work);
+        return database.withTransactionConnection(work);
     }
 
     private int write(String sql, Object... arguments) {
@@ -144,9 +145,9 @@ public final class OutboxTable {
         String sql = """
                 insert into p2p_outbox (id, cluster_name, entry_key, entry_version, entry_value) values (?, '', '', ?, ?)
                 on conflict (id) do update set entry_version = excluded.entry_version, entry_value = excluded.entry_value
-                returning entry_key <> '' as existed""";
-        boolean existed = Boolean.TRUE.equals(
-                writeReturning(sql, id, version, value(entry)).get("existed"));
+                returning entry_key <> ''""";
+        ResultSetExtractor<Boolean> first = result -> result.next() && result.getBoolean(1);
+        boolean existed = inTransaction(sql, text -> transactional.query(text, first, id, version, value(entry)));
         if (!existed) {
             withdraw(id);
         }

@@ -7,7 +7,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
@@ -18,7 +17,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
-import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 
 /** Records the occurrences of methods with {@code exactlyOnce} in the table {@code p2p_run}. Any thread. */
 public final class RunRecords implements MeterBinder {
@@ -60,9 +58,7 @@ public final class RunRecords implements MeterBinder {
     }
 
     RunRecords(Database database, Scope scope, RunTable table) {
-        this.dataSource = database.dataSource() instanceof TransactionAwareDataSourceProxy proxy
-                ? Objects.requireNonNull(proxy.getTargetDataSource())
-                : database.dataSource();
+        this.dataSource = database.targetDataSource();
         this.database = database;
         this.scope = scope;
         this.table = table;

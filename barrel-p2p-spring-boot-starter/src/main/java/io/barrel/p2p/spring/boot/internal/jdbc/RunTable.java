@@ -82,7 +82,9 @@ final class RunTable {
         JdbcTemplate jdbc = database.transactional();
         if (database.dialect() == Dialect.POSTGRESQL) {
             // Any statement fails then. One that reads the table would make serializable runs conflict with each other.
-            jdbc.execute("select 1");
+            if (!database.withTransactionConnection(PostgresDriver::isTransactionOpen)) {
+                jdbc.execute("select 1");
+            }
             return true;
         }
         String sql =

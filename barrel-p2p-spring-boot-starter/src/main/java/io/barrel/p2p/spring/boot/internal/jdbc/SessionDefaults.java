@@ -54,6 +54,14 @@ final class SessionDefaults {
     }
 
     boolean needsSettings() {
-        return unfitSettings || System.nanoTime() - timedOutAt < PERIOD_NANOS;
+        return unfitSettings || hasTimedOutLately();
+    }
+
+    boolean needsLockTimeout(Dialect dialect) {
+        return dialect == Dialect.H2 || hasTimedOutLately();
+    }
+
+    private boolean hasTimedOutLately() {
+        return System.nanoTime() - timedOutAt < PERIOD_NANOS;
     }
 }

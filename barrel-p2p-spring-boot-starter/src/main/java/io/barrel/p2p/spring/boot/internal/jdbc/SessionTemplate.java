@@ -53,7 +53,10 @@ final class SessionTemplate extends JdbcTemplate {
     }
 
     <T extends @Nullable Object> T run(AutoCommitConnection.Work<T> work) throws SQLException {
-        prepare();
+        preamble.clear();
+        if (!(work instanceof AutoCommitConnection.PlainRead) || defaults.needsLockTimeout(dialect)) {
+            prepare();
+        }
         long begun = System.nanoTime();
         setQueryTimeout(dialect == Dialect.H2 ? -1 : timeoutSeconds);
         try {
@@ -71,7 +74,6 @@ final class SessionTemplate extends JdbcTemplate {
             defaults.check(dialect, this);
         }
         if (dialect == Dialect.POSTGRESQL) {
-            preamble.clear();
             if (defaults.needsIsolation()) {
                 preamble.add("set transaction_isolation = 'read committed';");
             }
