@@ -250,6 +250,22 @@ class StoreWriterTests {
     }
 
     @Test
+    void besideADatabaseChangesLingerLongerUnlessTheyAreAwaited() {
+        writer.setSecondary();
+        writer.enqueue(keep("a", 1, "one"));
+        advance(StoreWriter.SECONDARY_LINGER_MILLIS - 1);
+        assertThat(store.written).isEmpty();
+        advance(1);
+        assertThat(store.written).hasSize(1);
+
+        writer.enqueue(keep("b", 1, "one"));
+        CompletableFuture<Void> stored = writer.stored(STATE_NAME);
+        advance(0);
+        advance(1);
+        assertThat(stored).isCompleted();
+    }
+
+    @Test
     void megabyteDoesNotWait() {
         String large = "x".repeat(ReplicaEntry.MAX_VALUE);
         for (int i = 0; i <= GroupCommit.MAX_BATCH_BYTES / ReplicaEntry.MAX_VALUE; i++) {

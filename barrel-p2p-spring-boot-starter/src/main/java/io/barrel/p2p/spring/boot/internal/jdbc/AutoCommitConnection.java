@@ -41,8 +41,12 @@ public final class AutoCommitConnection implements AutoCloseable {
      * Queries whose result no default of the session spoils, on tables that no transaction of the application writes. They
      * are sent without the statements that override those defaults.
      */
-    @FunctionalInterface
-    interface PlainRead<T> extends Work<T> {}
+    record PlainRead<T>(Work<T> queries) implements Work<T> {
+        @Override
+        public T run(JdbcTemplate jdbc) {
+            return queries.run(jdbc);
+        }
+    }
 
     /** A connection, and the settings with which it goes back: not every pool resets them. */
     private record Borrowed(Connection connection, SessionTemplate jdbc, boolean autoCommit, int networkTimeout) {}

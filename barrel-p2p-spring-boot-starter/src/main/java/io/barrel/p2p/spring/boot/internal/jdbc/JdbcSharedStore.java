@@ -241,10 +241,9 @@ public final class JdbcSharedStore implements SharedStore {
     }
 
     private <T> List<T> query(String sql, RowMapper<T> mapper, List<Object> arguments) {
-        AutoCommitConnection.PlainRead<List<T>> read =
-                jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray());
+        AutoCommitConnection.Work<List<T>> read = jdbc -> jdbc.query(database.sql(sql), mapper, arguments.toArray());
         // Elsewhere, a session may read uncommitted rows or truncate results.
-        return call(database.dialect() == Dialect.POSTGRESQL ? read : read::run);
+        return call(database.dialect() == Dialect.POSTGRESQL ? new AutoCommitConnection.PlainRead<>(read) : read);
     }
 
     /** A conflict with another node is retried. */

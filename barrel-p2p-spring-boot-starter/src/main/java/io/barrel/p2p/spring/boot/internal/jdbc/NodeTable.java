@@ -66,9 +66,11 @@ final class NodeTable {
         String sql = "select node_name, address, created_at, renewed_at, "
                 + database.dialect().now() + " - renewed_at from p2p_node"
                 + " where cluster_name = ? order by renewed_at desc limit " + MAX_ROWS;
-        AutoCommitConnection.PlainRead<List<Optional<Row>>> read =
+        AutoCommitConnection.Work<List<Optional<Row>>> read =
                 jdbc -> jdbc.query(database.sql(sql), (row, index) -> parse(row), database.cluster());
-        return call(read).stream().flatMap(Optional::stream).toList();
+        return call(new AutoCommitConnection.PlainRead<>(read)).stream()
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     private static Optional<Row> parse(ResultSet row) throws SQLException {

@@ -80,6 +80,35 @@ class SharedPoolIT {
         assertThat(new JdbcTemplate(pool).queryForMap(settings)).isEqualTo(before);
     }
 
+    @Test
+    void plainReadIsSentWithoutOverrides() {
+        open(TestDatabase.POSTGRESQL, 1);
+        pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+        AutoCommitConnection.Work<List<@Nullable String>> other =
+                jdbc -> jdbc.queryForList("select current_setting(?)", String.class, "transaction_isolation");
+        AutoCommitConnection.Work<List<@Nullable String>> read = new AutoCommitConnection.PlainRead<>(other);
+
+        try (AutoCommitConnection own = new AutoCommitConnection(database, 9_500)) {
+            assertThat(own.call(other)).containsExactly("read committed");
+            assertThat(own.call(read)).containsExactly("serializable");
+            assertThat(own.call(other)).containsExactly("read committed");
+        }
+    }
+
+    @Test
+    void driverKnowsWhetherATransactionWasAborted() throws SQLException {
+        open(TestDatabase.POSTGRESQL, 1);
+        try (Connection pooled = pool.getConnection()) {
+            pooled.setAutoCommit(false);
+            JdbcTemplate jdbc = new JdbcTemplate(new SingleConnectionDataSource(pooled, true));
+            UPDATE.run(jdbc);
+            assertThat(PostgresDriver.isTransactionOpen(pooled)).isTrue();
+
+            assertThatExceptionOfType(DataAccessException.class).isThrownBy(() -> jdbc.execute("select 1 / 0"));
+            assertThat(PostgresDriver.isTransactionOpen(pooled)).isFalse();
+        }
+    }
+
     /** PgBouncer may give the session to another client after each statement. The driver prepares from the fifth on. */
     @Test
     void postgresSettingsEndWithEachStatement() throws SQLException {
