@@ -265,6 +265,31 @@ class ClockStepTests {
     }
 
     @Test
+    void clocksOfNodesThatHaveLeftOutvoteNobody() {
+        TestNode right = start(3, false);
+        List<TestNode> wrong = List.copyOf(nodes.nodes().subList(0, 2));
+        wrong.forEach(node -> nodes.clock(node, HOUR));
+        seconds(20);
+        wrong.forEach(nodes::remove);
+        seconds(20);
+
+        change(right);
+
+        allHaveTheChanges();
+    }
+
+    @Test
+    void nodeThatAgreesWithTheDatabaseIsNotOutvoted() {
+        TestNode right = start(3, true);
+        nodes.nodes().subList(0, 2).forEach(node -> nodes.clock(node, HOUR));
+        seconds(20);
+
+        change(right);
+
+        allHaveTheChanges();
+    }
+
+    @Test
     void handOverNamesWhatThePeerHasRefused() {
         TestNode node = start(2, false);
         // Small steps are followed without a confirmation.

@@ -109,6 +109,27 @@ class TombstoneRoomTests {
     }
 
     @Test
+    void shortPauseDuringAPartitionSetsNothingAsideAfterAPurgeOnTheOtherSide() {
+        TestNode stays = start(HEAP, false);
+        TestNode leaves = start(HEAP, false);
+        TestNode purges = start(HEAP, false);
+        nodes.partition(purges);
+        nodes.advance(MINUTE);
+        add(Kind.MAP, leaves, "orders", 20);
+        nodes.remove(leaves);
+        nodes.pause(stays);
+        nodes.advance(Duration.ofSeconds(5));
+        nodes.resume(stays);
+        nodes.advance(MINUTE);
+        remove(Kind.MAP, purges, "sessions", 3_000);
+
+        heal();
+
+        assertThat(nodes.nodes())
+                .allSatisfy(node -> assertThat(size(Kind.MAP, node, "orders")).isEqualTo(20));
+    }
+
+    @Test
     void borrowedRoomSurvivesARestartAndYieldsToValues() {
         TestNode a = start(HEAP, false);
         nodes.partition(start(HEAP, false));

@@ -105,7 +105,7 @@ final class NodeTime {
 
     /** Whether to ask other clocks for the time now. */
     boolean shouldAsk(long now) {
-        if (!stepped && (!clock.isHolding() || now < askAt)) {
+        if (!stepped && (now < askAt || !clock.isDisputed())) {
             return false;
         }
         askInterval = stepped ? PauseDetector.HEARTBEAT_MILLIS : Math.min(2 * askInterval, MAX_ASK_MILLIS);

@@ -201,8 +201,11 @@ final class ReplicatedStates {
         enqueue(ClaimReplica.NAME, input, now);
     }
 
-    /** Tracks who may miss removals. The member is null if the roster has dropped it. */
+    /** Tracks who may miss removals, and whose clock counts. The member is null if the roster has dropped it. */
     void onRosterChanged(NodeId node, @Nullable Member member, long wallMillis) {
+        if (member != null && !member.status().isPresent()) {
+            clock.onGone(node);
+        }
         if (member == null) {
             absent.onUnlisted(
                     node,

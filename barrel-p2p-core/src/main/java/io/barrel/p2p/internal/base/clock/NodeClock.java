@@ -74,6 +74,7 @@ public final class NodeClock {
     private long now;
     private long steppedAt = NEVER;
     private long resumedAt = NEVER;
+    private long databaseAgreedAt = NEVER;
     private long reportCheckedAt;
     private boolean skipped;
 
@@ -150,6 +151,7 @@ public final class NodeClock {
         if (isStep(step)) {
             steppedAt = when;
             answeredAt = NEVER;
+            databaseAgreedAt = NEVER;
             peers.onLocalClockStepped();
             pauses.setInDoubt(true);
         }
@@ -177,7 +179,9 @@ public final class NodeClock {
         if (follows) {
             effectiveOffset = wallOffset;
         }
-        boolean wrong = peers.mayDiffer() && isOutvoted(unconfirmed || witnesses.areSought());
+        // Peers whose step the database contradicts keep their former time, and accept this node's timestamps.
+        boolean backed = !unconfirmed && now - databaseAgreedAt < PeerClocks.READING_TTL_MILLIS;
+        boolean wrong = !backed && peers.mayDiffer() && isOutvoted(unconfirmed || witnesses.areSought());
         status = wrong ? Status.WRONG : !follows && answered ? Status.CONTRADICTED : Status.RIGHT;
         pauses.heartbeat(now, millis());
         pauses.setInDoubt(!follows && !answered && step > 0);
@@ -185,8 +189,20 @@ public final class NodeClock {
     }
 
     /** Whether the node does not follow its wall clock. */
-    public boolean isHolding() {
+    private boolean isHolding() {
         return effectiveOffset != wallOffset;
+    }
+
+    /** Whether other clocks should be read regularly: it holds its former time, or most peers differ. */
+    public boolean isDisputed() {
+        return isHolding() || (peers.mayDiffer() && isOutvoted(false));
+    }
+
+    /** A member has left or is dead, so its clock counts no more, unless this node has a reason to distrust its own. */
+    public void onGone(NodeId node) {
+        if (!unconfirmed && !isHolding()) {
+            peers.forget(node);
+        }
     }
 
     /** The clock of another node was read, now. */
@@ -205,6 +221,7 @@ public final class NodeClock {
 
     /** The clock of the database was read. It may be off for good, so it counts for the time to which it is nearer. */
     public void onDatabaseClock(long millis) {
+        databaseAgreedAt = Math.abs(millis - millis()) <= toleranceMillis ? now : NEVER;
         if (isHolding()) {
             peers.onDatabaseVote(Math.abs(millis - wallOffset - now) < Math.abs(millis - millis()));
             onAnswer(false);

@@ -75,6 +75,11 @@ final class PeerClocks {
         authenticated.clear();
     }
 
+    void forget(NodeId node) {
+        readings.remove(node);
+        authenticated.remove(node);
+    }
+
     /** Whether a clock may differ: cheap, and false nearly always. */
     boolean mayDiffer() {
         return differ;

@@ -163,7 +163,11 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
 
     private void onPause(PauseDetector.Pause pause) {
         boolean beyondRetention = pause.millis() >= retentionMillis;
-        history.onDowntime(pause.since());
+        // A node that was cut off anyway has missed nothing by a short pause, and may have entries that others never
+        // had.
+        if (beyondRetention || pause.millis() >= AbsentMembers.SPREAD_MILLIS || neighbours.isAnySynchronized()) {
+            history.onDowntime(pause.since());
+        }
         transition(beyondRetention || pause.monotonicMillis() >= PAUSE_MILLIS ? Event.RESUMED : Event.CLOCK_STEPPED);
         resumedAt = now;
         fallBehind();
@@ -528,6 +532,9 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
         if (session.handsOver) {
             history.save();
             session.lacking.addAll(table.future.keys());
+            session.inDoubt.stream()
+                    .filter(withheld -> withheld.equals(table.tree.get(withheld.key())))
+                    .forEach(withheld -> session.lacking.add(withheld.key()));
             effects.emit(new SyncOutput.HandedOver(session.peer(), session.receipt, session.lacking));
         }
     }

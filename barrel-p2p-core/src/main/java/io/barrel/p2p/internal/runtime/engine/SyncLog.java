@@ -138,7 +138,7 @@ final class SyncLog {
                 failed(
                         result.lacking().isEmpty()
                                 ? "this node's clock is wrong"
-                                : "the members that stay lack entries of these maps and topics, probably because of a wrong clock: "
+                                : "the members that stay lack entries of these maps and topics, probably because of a wrong clock or a long downtime: "
                                         + LogSafeText.of(result.lacking().toString()),
                         counts);
             case UNREACHABLE -> failed("no member that stays could be reached", counts);
