@@ -178,8 +178,8 @@ class RestoreTests {
             assertThat(restored.backups().importFile(file.name(), KEEP_VERSIONS).imported())
                     .isEqualTo(1);
         }
-        // Sooner than a comparison would bring them.
-        network.time().advance(Duration.ofMillis(500));
+        // The broadcast of such old values triggers a sync within a second for each hop, long before the periodic one.
+        network.time().advance(Duration.ofSeconds(2));
         Map<String, String> all = Map.of("kept", "old", "changed", "new", "removed", "old");
         assertThat(nodes).allSatisfy(node -> assertThat(map(node).snapshot()).isEqualTo(all));
 
