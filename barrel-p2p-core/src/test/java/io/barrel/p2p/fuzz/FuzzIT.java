@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fuzzes the targets; docs/fuzzing.md says how to do it for longer, and what to do about a finding. */
+/** Fuzzes the targets; CONTRIBUTING.md says how to do it for longer, and what to do about a finding. */
 class FuzzIT {
 
     private static final String LONG = "fuzz.seconds";

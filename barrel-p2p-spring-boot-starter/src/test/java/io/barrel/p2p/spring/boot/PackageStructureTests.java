@@ -78,6 +78,14 @@ class PackageStructureTests {
     }
 
     @Test
+    void stompBridgeUsesOnlyTheDocumentedApi() throws IOException {
+        assertThat(dependencies.get("internal.stomp")).isEmpty();
+        try (Stream<Path> files = Files.list(SOURCES.resolve("internal/stomp"))) {
+            assertThat(files).allSatisfy(file -> assertThat(file).content().doesNotContain("p2p.internal."));
+        }
+    }
+
+    @Test
     void publicTypesOutsideInternalAreTheDocumentedOnes() throws IOException {
         List<String> documented = new ArrayList<>();
         ROW.matcher(Files.readString(STABILITY)).results().forEach(row -> {

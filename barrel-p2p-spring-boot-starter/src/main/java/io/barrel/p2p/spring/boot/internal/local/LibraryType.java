@@ -29,6 +29,7 @@ enum LibraryType {
     WEB_SESSION_MANAGER("org.springframework.web.server.session.DefaultWebSessionManager"),
     WEB_SESSIONS("org.springframework.web.server.session.InMemoryWebSessionStore"),
     SIMPLE_BROKER("org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler"),
+    STOMP_BRIDGE("io.barrel.p2p.spring.boot.internal.stomp.StompBridge"),
 
     SECURITY_CHAIN("org.springframework.security.web.SecurityFilterChain"),
     LOGIN_FILTER("org.springframework.security.web.authentication.AbstractAuthenticationProcessingFilter"),

@@ -18,6 +18,7 @@ import static io.barrel.p2p.spring.boot.internal.local.LibraryType.SESSION_CONTE
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.SESSION_REGISTRY;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.SIMPLE_BROKER;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.SPRING_SESSION;
+import static io.barrel.p2p.spring.boot.internal.local.LibraryType.STOMP_BRIDGE;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.WEB_SESSIONS;
 import static io.barrel.p2p.spring.boot.internal.local.LibraryType.WEB_SESSION_MANAGER;
 
@@ -67,10 +68,10 @@ final class WebState {
 
     Stream<Problem> stompBroker() {
         return adviceIf(
-                beans.has(SIMPLE_BROKER),
+                beans.has(SIMPLE_BROKER) && !beans.has(STOMP_BRIDGE),
                 "stomp-broker",
                 "The simple STOMP broker is local, so a message misses the WebSocket clients of other instances.",
-                "Replace enableSimpleBroker with enableStompBrokerRelay, and run a broker such as RabbitMQ.");
+                "Set barrel.p2p.stomp.enabled=true, or replace enableSimpleBroker with enableStompBrokerRelay.");
     }
 
     /** The registry that {@code maximumSessions} creates is not a bean. */

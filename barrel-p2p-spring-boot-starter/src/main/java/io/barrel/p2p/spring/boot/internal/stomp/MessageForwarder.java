@@ -1,0 +1,136 @@
+package io.barrel.p2p.spring.boot.internal.stomp;
+
+import java.nio.ByteBuffer;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.messaging.Message;
+import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
+import org.springframework.messaging.MessageHeaders;
+import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
+import org.springframework.messaging.simp.SimpMessageType;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+import org.springframework.messaging.simp.user.SimpUser;
+import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
+import org.springframework.messaging.simp.user.UserDestinationResult;
+import org.springframework.messaging.support.ExecutorChannelInterceptor;
+
+/**
+ * Passes what the broker and the handler of user destinations are about to handle to the same handler of the other
+ * instances. By then all other interceptors, such as Spring Security's, have accepted it. Thread-safe.
+ */
+final class MessageForwarder implements ExecutorChannelInterceptor {
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.stomp");
+
+    private final SimpleBrokerMessageHandler broker;
+    private final UserDestinationMessageHandler userHandler;
+    private final ClusterUserRegistry users;
+    private final LocalSessions sessions;
+    private final List<String> localPrefixes;
+    private final Instances instances;
+    private final AtomicBoolean warnedOfPayload = new AtomicBoolean();
+
+    MessageForwarder(
+            SimpleBrokerMessageHandler broker,
+            UserDestinationMessageHandler userHandler,
+            ClusterUserRegistry users,
+            LocalSessions sessions,
+            List<String> localPrefixes,
+            Instances instances) {
+        this.broker = broker;
+        this.userHandler = userHandler;
+        this.users = users;
+        this.sessions = sessions;
+        this.localPrefixes = localPrefixes;
+        this.instances = instances;
+    }
+
+    @Override
+    public @Nullable Message<?> beforeHandle(Message<?> message, MessageChannel channel, MessageHandler handler) {
+        MessageHeaders headers = message.getHeaders();
+        String destination = SimpMessageHeaderAccessor.getDestination(headers);
+        if (SimpMessageHeaderAccessor.getMessageType(headers) != SimpMessageType.MESSAGE
+                || destination == null
+                || hasPrefix(destination, localPrefixes)
+                || (channel.equals(broker.getBrokerChannel()) && isResolved(headers))) {
+            return message;
+        }
+        if (handler instanceof UserDestinationMessageHandler) {
+            return forwardToUser(message) ? message : null;
+        }
+        Collection<String> prefixes = broker.getDestinationPrefixes();
+        if (handler instanceof SimpleBrokerMessageHandler && (prefixes.isEmpty() || hasPrefix(destination, prefixes))) {
+            forward(message, false, null);
+        }
+        return message;
+    }
+
+    /** Whether the handler of user destinations has sent it, to a local session. */
+    private static boolean isResolved(MessageHeaders headers) {
+        return SimpMessageHeaderAccessor.getFirstNativeHeader(SimpMessageHeaderAccessor.ORIGINAL_DESTINATION, headers)
+                != null;
+    }
+
+    /** Returns whether this instance delivers it too: without the target session, Spring would choose all others. */
+    private boolean forwardToUser(Message<?> message) {
+        UserDestinationResult result = userHandler.getUserDestinationResolver().resolveDestination(message);
+        if (result == null || hasPrefix(result.getSubscribeDestination(), localPrefixes)) {
+            return true;
+        }
+        String session = targetSession(message.getHeaders(), result.getUser());
+        if (session != null && sessions.contains(session)) {
+            return true;
+        }
+        forward(message, true, session);
+        return session == null;
+    }
+
+    /**
+     * The only session that may get a message; null for all of the user's. The header can also name the session of
+     * another user who sent it, which Spring ignores.
+     *
+     * @param userName null if the destination names the session
+     */
+    private @Nullable String targetSession(MessageHeaders headers, @Nullable String userName) {
+        String session = SimpMessageHeaderAccessor.getSessionId(headers);
+        if (session == null || userName == null) {
+            return session;
+        }
+        SimpUser user = users.getUser(userName);
+        if (user != null && user.getSession(session) != null) {
+            return session;
+        }
+        boolean fromClient = SimpMessageHeaderAccessor.getSessionAttributes(headers) != null;
+        return fromClient || sessions.contains(session) || users.hasRemoteSession(session) ? null : session;
+    }
+
+    private void forward(Message<?> message, boolean toUser, @Nullable String session) {
+        if (message.getPayload() instanceof byte[] payload) {
+            instances.sendToAll(ForwardedMessage.encode(toUser, session, message.getHeaders(), payload));
+        } else if (!warnedOfPayload.getAndSet(true)) {
+            log.warn(
+                    "A STOMP message does not reach other instances, because its payload is a {} and not a byte[]."
+                            + " Send it with convertAndSend",
+                    message.getPayload().getClass().getName());
+        }
+    }
+
+    /** Handles a message of another instance. It bypasses the channels, so it is not forwarded again. */
+    void deliver(ByteBuffer content) {
+        ForwardedMessage forwarded = ForwardedMessage.decode(content);
+        String session =
+                SimpMessageHeaderAccessor.getSessionId(forwarded.message().getHeaders());
+        if (session == null || sessions.contains(session)) {
+            (forwarded.toUser() ? userHandler : broker).handleMessage(forwarded.message());
+        }
+    }
+
+    private static boolean hasPrefix(String destination, Collection<String> prefixes) {
+        return prefixes.stream().anyMatch(destination::startsWith);
+    }
+}

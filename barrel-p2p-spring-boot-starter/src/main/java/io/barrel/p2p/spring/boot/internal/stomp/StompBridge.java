@@ -1,0 +1,125 @@
+package io.barrel.p2p.spring.boot.internal.stomp;
+
+import io.barrel.p2p.BarrelP2p;
+import io.barrel.p2p.engine.NodeState;
+import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.messaging.MessageHandler;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
+import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
+import org.springframework.messaging.support.InterceptableChannel;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+
+/** Attaches the bridge to Spring's simple broker, and runs it while the node runs. */
+public final class StompBridge implements SmartInitializingSingleton, SmartLifecycle {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** The instances are polled, because a slow listener of the application would delay their events. */
+    private static final long POLL_MILLIS = 250;
+
+    private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.spring.boot.stomp");
+
+    private final BarrelP2p node;
+    private final int phase;
+    private final SimpleBrokerMessageHandler broker;
+    private final UserReplication replication;
+    private final Instances instances;
+    private final LocalSessions sessions;
+    private final MessageForwarder forwarder;
+    private volatile List<Subscription> running = List.of();
+
+    /** Creates the bridge for the beans of {@code @EnableWebSocketMessageBroker}. Its phase follows that of the node. */
+    public StompBridge(
+            BeanFactory beans,
+            SimpleBrokerMessageHandler broker,
+            ClusterUserRegistry users,
+            List<String> localPrefixes,
+            int phase) {
+        this.node = beans.getBean(BarrelP2p.class);
+        this.phase = phase;
+        this.broker = broker;
+        this.replication = users.replication;
+        this.instances = new Instances(node);
+        this.sessions = new LocalSessions(beans.getBean("subProtocolWebSocketHandler", SmartLifecycle.class));
+        this.forwarder = new MessageForwarder(
+                broker, beans.getBean(UserDestinationMessageHandler.class), users, sessions, localPrefixes, instances);
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        InterceptableChannel inbound = (InterceptableChannel) broker.getClientInboundChannel();
+        inbound.addInterceptor(0, sessions);
+        inbound.addInterceptor(forwarder);
+        ((InterceptableChannel) broker.getBrokerChannel()).addInterceptor(forwarder);
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // a request reports its failure through its stage
+    public void start() {
+        String address = "users:" + instances.name();
+        UserReplication.Transport transport = (to, payload) -> node.messaging().request(to, address, payload, TIMEOUT);
+        Runnable poll = () -> replication.onInstances(instances.others(), transport);
+        Subscription handler = node.messaging().handle(address, MessageHandler.consuming(request -> {
+            poll.run();
+            replication.onRequest(request.from(), request.payload());
+        }));
+        sessions.accept();
+        instances.start(forwarder::deliver);
+        CustomizableThreadFactory threads = new CustomizableThreadFactory("barrel-p2p-stomp-");
+        threads.setDaemon(true);
+        ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(threads);
+        poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        running = List.of(
+                poller::shutdown, instances::stop, handler, () -> replication.onInstances(List.of(), transport));
+    }
+
+    /** Waits until all instances send to this one, so that its first clients miss nothing. */
+    public void beforeReady() {
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        while (node.node()
+                        .filter(info -> info.state() == NodeState.JOINED && info.catchingUp())
+                        .isPresent()
+                || !instances.others().stream().allMatch(replication::isKnownTo)) {
+            if (System.nanoTime() - deadline > 0) {
+                log.warn("STOMP clients may miss messages: not all of {} respond. Check UDP", instances.others());
+                return;
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(10));
+        }
+    }
+
+    /** A node that has left gets no messages, so its clients must reconnect to another instance, if there is one. */
+    public void beforeLeave() {
+        instances.beforeLeave();
+        if (!instances.others().isEmpty()) {
+            sessions.refuse();
+        }
+    }
+
+    @Override
+    public void stop() {
+        running.forEach(Subscription::close);
+        running = List.of();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return !running.isEmpty();
+    }
+
+    @Override
+    public int getPhase() {
+        return phase;
+    }
+}
