@@ -14,6 +14,7 @@ final class PacketSizeLimiter extends AbstractByteBufAllocator {
     private final ByteBufAllocator delegate;
     private int maxSize = Integer.MAX_VALUE;
     private int nextMaxSize;
+    private long remaining = Long.MAX_VALUE;
 
     private PacketSizeLimiter(ByteBufAllocator delegate) {
         super(true);
@@ -40,6 +41,11 @@ final class PacketSizeLimiter extends AbstractByteBufAllocator {
         nextMaxSize = bytes;
     }
 
+    /** After at most that many datagrams, buffers are too small for any packet. */
+    void stopAfter(int datagrams) {
+        remaining = datagrams;
+    }
+
     /** How large packets are that the codec would send in that size, with buffers of that allocator. */
     static int limit(ByteBufAllocator delegate, int size) {
         return delegate instanceof PacketSizeLimiter small ? Math.min(size, small.maxSize) : size;
@@ -47,7 +53,8 @@ final class PacketSizeLimiter extends AbstractByteBufAllocator {
 
     @Override
     protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
-        return delegate.directBuffer(Math.min(initialCapacity, nextMaxSize == 0 ? maxSize : nextMaxSize), maxCapacity);
+        int size = Math.min(initialCapacity, nextMaxSize == 0 ? maxSize : nextMaxSize);
+        return delegate.directBuffer(remaining-- > 0 ? size : 1, maxCapacity);
     }
 
     @Override

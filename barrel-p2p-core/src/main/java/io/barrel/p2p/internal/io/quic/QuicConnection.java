@@ -42,6 +42,9 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     /** The codec keeps refused streams in memory, and no correct peer opens so many. */
     private static final int MAX_REFUSED_STREAMS = 256;
 
+    /** Ample for the close itself and the two probes of a timeout (RFC 9002, section 6.2.4). */
+    private static final int MAX_CLOSING_DATAGRAMS = 16;
+
     private static final Logger log = LoggerFactory.getLogger("io.barrel.p2p.transport.quic.QuicConnection");
 
     private final ConnectionRegistry connections;
@@ -322,10 +325,15 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The QUIC handshake allows no close by an application (RFC 9000, section 10.2.3), and the codec would send packets
-     * for ever to announce one.
+     * The QUIC handshake allows no close by an application (RFC 9000, section 10.2.3). Nor does the codec send one if a probe
+     * timeout fires in its midst, before a dialler's handshake is confirmed: it sends acknowledgements without end instead. So a
+     * keep-alive first fires a timeout that is overdue, and the limit ends a close in which one still fires.
      */
     private void closeChannel(CloseReason closeReason) {
+        if (dial != null && channel.isActive()) {
+            channel.writeAndFlush(new LinkDatagram(LinkDatagram.KEEP_ALIVE, 0, 0).encode(channel.alloc()));
+            PacketSizeLimiter.of(channel).stopAfter(MAX_CLOSING_DATAGRAMS);
+        }
         channel.close(active, active ? closeReason.code() : APPLICATION_ERROR, Unpooled.EMPTY_BUFFER);
     }
 
