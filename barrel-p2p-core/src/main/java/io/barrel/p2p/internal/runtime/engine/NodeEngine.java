@@ -349,11 +349,12 @@ public final class NodeEngine
     }
 
     @Override
-    public boolean hasMissedItsCluster() {
+    public boolean isCutOff() {
+        NodeInfo info = info();
         return sharedStore.isEmpty()
-                && switch (info().state()) {
+                && switch (info.state()) {
                     case JOINING ->
-                        info().departedPeers() == 0
+                        info.departedPeers() == 0
                                 && (driver.contacts().known() != 0
                                         || !contactResults().reasons().isEmpty());
                     case ISOLATED -> true;
