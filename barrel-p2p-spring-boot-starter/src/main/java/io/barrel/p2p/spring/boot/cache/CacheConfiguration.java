@@ -4,6 +4,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.cache.Evictions;
 import io.barrel.p2p.spring.boot.actuate.P2pEndpoint;
 import io.barrel.p2p.spring.boot.internal.endpoint.OperationAudit;
+import io.barrel.p2p.spring.boot.internal.local.LocalState;
 import io.barrel.p2p.spring.boot.internal.support.MovedFrom;
 import io.barrel.p2p.spring.boot.internal.support.P2pProperties;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -35,7 +36,7 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 @MovedFrom("cache.P2pCacheAutoConfiguration")
 @EnableConfigurationProperties(CacheOptions.class)
-@ImportRuntimeHints(HibernateRegions.Hints.class)
+@ImportRuntimeHints(LocalState.Hints.class)
 public final class CacheConfiguration {
 
     @Bean

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -13,7 +14,8 @@ import org.springframework.util.ReflectionUtils;
  * The types of other libraries that the checks read. They are known by name, so that the starter does not depend on them. If a member is
  * missing, as in a later version, an {@link IllegalStateException} fails the check.
  */
-enum LibraryType {
+public enum LibraryType {
+    JPA_FACTORY("jakarta.persistence.EntityManagerFactory"),
     JPA_FACTORY_BEAN("org.springframework.orm.jpa.AbstractEntityManagerFactoryBean"),
     HIBERNATE_FACTORY_BEAN("org.springframework.orm.jpa.hibernate.LocalSessionFactoryBean"),
     SESSION_FACTORY("org.hibernate.engine.spi.SessionFactoryImplementor"),
@@ -63,12 +65,20 @@ enum LibraryType {
         this.className = className;
     }
 
+    /** The beans of this type, which are created if necessary. Empty if the library is missing. */
+    public Stream<?> beans(ApplicationContext context) {
+        ClassLoader loader = context.getClassLoader();
+        return ClassUtils.isPresent(className, loader)
+                ? context.getBeansOfType(ClassUtils.resolveClassName(className, loader)).values().stream()
+                : Stream.empty();
+    }
+
     boolean isInstance(@Nullable Object object) {
         return object != null && Singletons.supertype(object, className) != null;
     }
 
     /** Calls a public getter. Empty if the object is not of this type, or the result is null. */
-    Stream<Object> get(Object object, String getter) {
+    public Stream<Object> get(Object object, String getter) {
         Class<?> type = Singletons.supertype(object, className);
         return type == null
                 ? Stream.empty()
@@ -100,7 +110,8 @@ enum LibraryType {
         return Stream.ofNullable(ReflectionUtils.getField(field, object));
     }
 
-    static Stream<Object> elements(Object iterable) {
+    /** The elements of an {@link Iterable}. */
+    public static Stream<Object> elements(Object iterable) {
         return StreamSupport.stream(((Iterable<?>) iterable).spliterator(), false)
                 .map(Object.class::cast);
     }
