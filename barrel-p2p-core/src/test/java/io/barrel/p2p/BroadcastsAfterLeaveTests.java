@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.base.problem.ProblemCode;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -57,6 +58,33 @@ class BroadcastsAfterLeaveTests extends LocalNodesTest {
             assertThat(all).map(Broadcast::context).containsOnly(TRACE);
         });
         nodes.forEach(BroadcastsAfterLeaveTests::assertNothingDropped);
+    }
+
+    @Test
+    void largestOneIsForwarded() {
+        start(2, UnaryOperator.identity());
+        List<Broadcast> received = listen(nodes.get(1));
+        byte[] payload = new byte[1 << 20];
+        new Random(1).nextBytes(payload);
+        leave(nodes.get(0));
+
+        nodes.get(0).p2p.gossip().publish("rows", ByteBuffer.wrap(payload), TRACE);
+
+        await().until(() -> received.size() == 1);
+        assertThat(received.get(0).payload()).isEqualTo(ByteBuffer.wrap(payload));
+        assertThat(received.get(0).context()).isEqualTo(TRACE);
+    }
+
+    @Test
+    void largestOneWithTheLargestContextIsReported() {
+        start(2, UnaryOperator.identity());
+        leave(nodes.get(0));
+
+        nodes.get(0).p2p.gossip().publish("rows", ByteBuffer.allocate(1 << 20), Map.of("k", "v".repeat(4_095)));
+
+        await().untilAsserted(() -> assertThat(nodes.get(0).p2p.problems().current())
+                .map(Problem::cause)
+                .anyMatch(cause -> cause.contains("too large to forward")));
     }
 
     @Test

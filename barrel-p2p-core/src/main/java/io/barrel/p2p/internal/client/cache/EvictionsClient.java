@@ -8,6 +8,7 @@ import io.barrel.p2p.internal.base.error.NotRunning;
 import io.barrel.p2p.internal.base.problem.FailureReporter;
 import io.barrel.p2p.internal.base.problem.FailureReporter.Kind;
 import io.barrel.p2p.internal.client.Capability;
+import io.barrel.p2p.internal.client.Forwarders;
 import io.barrel.p2p.internal.client.HandlerRegistry;
 import io.barrel.p2p.internal.client.ServicePort;
 import io.barrel.p2p.internal.protocol.replica.CommandResult;
@@ -21,9 +22,10 @@ import io.barrel.p2p.internal.state.eviction.EvictionReplica;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
-import io.barrel.p2p.roster.Member;
-import io.barrel.p2p.roster.MemberStatus;
+import io.barrel.p2p.messaging.MessagingException;
+import io.barrel.p2p.messaging.MessagingFailure;
 import io.barrel.p2p.roster.Roster;
+import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.ByteBuffer;
@@ -47,14 +49,11 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     /** The address at which a node that has left requests others to forward an eviction. */
     static final String ADDRESS = Messaging.RESERVED_PREFIX + "evict";
 
-    /** How many nodes are asked: one of them may be leaving too. */
-    private static final int FORWARDERS = 2;
-
     private static final GroupNames NAMES = new GroupNames("", "a cache", MAX_NAME);
 
     private final Supplier<Optional<? extends ServicePort>> running;
     private final Messaging messaging;
-    private final Roster roster;
+    private final Forwarders forwarders;
     private final NotRunning notRunning;
     private final FailureReporter failures;
     private final LongSupplier wallMillis;
@@ -85,7 +84,7 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
             FailureReporter failures) {
         this.running = running;
         this.messaging = messaging;
-        this.roster = roster;
+        this.forwarders = new Forwarders(roster, failures, Kind.EVICTION);
         this.notRunning = notRunning;
         this.failures = failures;
         this.dispatcher = new EvictionDispatcher(failures);
@@ -189,18 +188,25 @@ public final class EvictionsClient implements Evictions, EvictionBus, Capability
     }
 
     /** This node has left the cluster, but still handles requests. */
-    @SuppressWarnings("FutureReturnValueIgnored") // nothing else can be done for it
+    @SuppressWarnings("FutureReturnValueIgnored") // it never fails
     private void handOver(Eviction eviction) {
         ServicePort localNode = running.get().orElse(null);
         if (localNode != null) {
             ByteBuffer payload = ByteBuffer.wrap(eviction.subject().getBytes(StandardCharsets.UTF_8));
-            roster.members().stream()
-                    .filter(member -> member.status() == MemberStatus.ALIVE)
-                    .map(Member::node)
-                    .filter(node -> !localNode.isSelf(node))
-                    .limit(FORWARDERS)
-                    .forEach(node -> messaging.send(node, ADDRESS, payload));
+            forwarders.ask(localNode.name(), eviction.cache(), member -> sendTo(member, payload));
         }
+    }
+
+    /** What was sent before a stop has most likely arrived, and lacks only its acknowledgement. */
+    private CompletionStage<Boolean> sendTo(NodeId member, ByteBuffer payload) {
+        return messaging
+                .send(member, ADDRESS, payload)
+                .thenApply(sent -> true)
+                .exceptionallyCompose(failure -> failure.getCause() instanceof MessagingException of
+                                && of.failure() == MessagingFailure.STOPPED
+                                && of.mayHaveBeenHandled()
+                        ? CompletableFuture.completedFuture(true)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // others are asked, too
