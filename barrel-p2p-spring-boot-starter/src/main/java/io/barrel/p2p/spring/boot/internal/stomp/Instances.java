@@ -5,22 +5,31 @@ import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
+import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.wire.NodeId;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Finds the other bridged instances of this application by a service, and sends to all of them. Thread-safe. */
 final class Instances {
 
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+
     private static final String SCOPE = "scope";
+
+    /** The metadata that tells an instance from a restarted one of the same name. */
+    private static final String ID = "id";
 
     /** What a node charges for a queued message besides its payload (docs/reference/limits.md). */
     private static final int OVERHEAD_BYTES = 512;
@@ -28,7 +37,8 @@ final class Instances {
     private final BarrelP2p node;
     private final Scope scope;
     private final String name;
-    private final Map<NodeId, SendWindow> windows = new ConcurrentHashMap<>();
+    private final String id = UUID.randomUUID().toString();
+    private final Map<NodeId, Recipient> known = new ConcurrentHashMap<>();
     private volatile List<Subscription> registrations = List.of();
     private volatile boolean leaving;
 
@@ -48,12 +58,18 @@ final class Instances {
         return name;
     }
 
-    /** The receiver is called for one message of a sender at a time, in order. */
-    void start(Consumer<ByteBuffer> receiver) {
+    /** The receiver gets the messages of each sender in order; {@code onGap} a sender of which some were missed. */
+    void start(Consumer<ByteBuffer> receiver, Consumer<NodeId> onGap) {
         leaving = false;
-        MessageHandler handler = MessageHandler.consuming(message -> receiver.accept(unwrap(message)));
+        MessageHandler handler = MessageHandler.consuming(message -> {
+            if (!message.wantsReply()) {
+                receiver.accept(unwrap(message));
+            } else if (Fields.readText(message.payload()).equals(id)) {
+                onGap.accept(message.from());
+            }
+        });
         Map<String, String> metadata =
-                scope.name().map(own -> Map.of(SCOPE, own)).orElse(Map.of());
+                scope.name().map(own -> Map.of(ID, id, SCOPE, own)).orElse(Map.of(ID, id));
         registrations =
                 List.of(node.messaging().handle(name, handler), node.services().register(name, metadata, handler));
     }
@@ -66,13 +82,17 @@ final class Instances {
     void stop() {
         List<Subscription> former = registrations;
         registrations = List.of();
-        windows.values().forEach(window -> window.acquire(SendWindow.MAX_BYTES));
-        windows.clear();
+        known.values().forEach(recipient -> recipient.window.acquire(SendWindow.MAX_BYTES));
+        known.clear();
         former.forEach(Subscription::close);
     }
 
-    /** The youngest first, which is the last to stop in a rolling update. None while stopped. */
     List<NodeId> others() {
+        return recipients().stream().map(Recipient::node).toList();
+    }
+
+    /** The youngest first, which is the last to stop in a rolling update. None while stopped. */
+    private List<Recipient> recipients() {
         if (registrations.isEmpty()) {
             return List.of();
         }
@@ -80,21 +100,44 @@ final class Instances {
                 .skip(1) // this node
                 .filter(other -> scope.shares(Scope.of(null, other.metadata().get(SCOPE))))
                 .sorted(Comparator.comparing(ServiceInstance::since).reversed())
-                .map(ServiceInstance::node)
+                .map(other -> recipient(other.node(), other.metadata().getOrDefault(ID, "")))
                 .toList();
+    }
+
+    private Recipient recipient(NodeId to, String itsId) {
+        return known.compute(
+                to,
+                (key, old) -> old != null && old.id.equals(itsId)
+                        ? old
+                        : new Recipient(to, itsId, new SendWindow(), new AtomicBoolean()));
+    }
+
+    /** Notifies the instances that have missed messages, once they are back. To be called periodically. */
+    void reportGaps() {
+        List<Recipient> recipients = recipients();
+        if (!recipients.isEmpty()) { // the member list is empty while the node restarts
+            known.keySet().removeIf(other -> node.roster().member(other).isEmpty());
+        }
+        for (Recipient to : recipients) {
+            if (to.gap.getAndSet(false)) {
+                node.messaging()
+                        .request(to.node, name, new Fields().add(to.id).toBuffer(), TIMEOUT)
+                        .whenComplete((reply, failure) -> to.gap.compareAndSet(false, failure != null));
+            }
+        }
     }
 
     /** A node that has left does not learn of new instances, so its first recipient passes the message on to them. */
     void sendToAll(Fields content) {
-        List<NodeId> recipients = others();
-        if (windows.size() > recipients.size()) {
-            windows.keySet().retainAll(recipients);
-        }
+        Set<Recipient> absent = new HashSet<>(known.values());
+        List<Recipient> recipients = recipients();
+        recipients.forEach(absent::remove);
+        absent.forEach(other -> other.gap.set(true));
         ByteBuffer plain = new Fields().add(content).toBuffer();
-        for (NodeId to : recipients) {
+        for (Recipient to : recipients) {
             if (leaving && to.equals(recipients.get(0))) {
                 Fields addressed = new Fields().add(content);
-                recipients.forEach(recipient -> addressed.add(recipient.value()));
+                recipients.forEach(recipient -> addressed.add(recipient.node.value()));
                 send(to, addressed.toBuffer());
             } else {
                 send(to, plain.duplicate());
@@ -107,22 +150,27 @@ final class Instances {
         ByteBuffer content = Fields.read(in);
         if (in.hasRemaining()) {
             int end = in.position();
-            Set<NodeId> missed = new LinkedHashSet<>(others());
-            missed.remove(message.from());
+            Set<NodeId> reached = new HashSet<>(Set.of(message.from()));
             while (in.hasRemaining()) {
-                missed.remove(NodeId.of(Fields.readText(in)));
+                reached.add(NodeId.of(Fields.readText(in)));
             }
-            missed.forEach(to -> send(to, message.payload().limit(end)));
+            recipients().stream()
+                    .filter(to -> !reached.contains(to.node))
+                    .forEach(to -> send(to, message.payload().limit(end)));
         }
         return content;
     }
 
-    /** The node reports a failure as {@code calls_failing}. */
-    private void send(NodeId to, ByteBuffer payload) {
-        SendWindow window = windows.computeIfAbsent(to, key -> new SendWindow());
-        int bytes = window.acquire(payload.remaining() + OVERHEAD_BYTES);
-        node.messaging()
-                .send(to, name, payload)
-                .whenComplete((sent, failure) -> window.release(bytes, failure == null));
+    /** The node reports a failure as {@code calls_failing}. An oversized message is no fault of the recipient. */
+    private void send(Recipient to, ByteBuffer payload) {
+        int size = payload.remaining();
+        int permits = to.window.acquire(size + OVERHEAD_BYTES);
+        node.messaging().send(to.node, name, payload).whenComplete((sent, failure) -> {
+            boolean lost = failure != null && size <= Messaging.MAX_PAYLOAD;
+            to.gap.compareAndSet(false, lost);
+            to.window.release(permits, !lost);
+        });
     }
+
+    private record Recipient(NodeId node, String id, SendWindow window, AtomicBoolean gap) {}
 }

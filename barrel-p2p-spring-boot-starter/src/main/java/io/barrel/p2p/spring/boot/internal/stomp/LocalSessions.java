@@ -1,14 +1,17 @@
 package io.barrel.p2p.spring.boot.internal.stomp;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.Lifecycle;
 import org.springframework.messaging.Message;
 import org.springframework.messaging.MessageChannel;
+import org.springframework.messaging.MessageHandler;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
 import org.springframework.messaging.support.ChannelInterceptor;
+import org.springframework.messaging.support.MessageBuilder;
 
 /** The STOMP sessions of this instance, also anonymous ones. Intercepts the inbound channel first. Thread-safe. */
 final class LocalSessions implements ChannelInterceptor {
@@ -34,6 +37,15 @@ final class LocalSessions implements ChannelInterceptor {
     void refuse() {
         refusing = true;
         webSockets.stop();
+    }
+
+    /** Ends all sessions with an ERROR frame, as the broker does after missed heartbeats. */
+    void disconnectFrom(MessageHandler broker) {
+        for (String id : List.copyOf(ids)) {
+            SimpMessageHeaderAccessor headers = SimpMessageHeaderAccessor.create(SimpMessageType.DISCONNECT);
+            headers.setSessionId(id);
+            broker.handleMessage(MessageBuilder.createMessage(new byte[0], headers.getMessageHeaders()));
+        }
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.barrel.p2p.BarrelP2p;
 import io.barrel.p2p.engine.NodeState;
 import io.barrel.p2p.event.Subscription;
 import io.barrel.p2p.messaging.MessageHandler;
-import java.time.Duration;
+import io.barrel.p2p.wire.NodeId;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -22,8 +22,6 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /** Attaches the bridge to Spring's simple broker, and runs it while the node runs. */
 public final class StompBridge implements SmartInitializingSingleton, SmartLifecycle {
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** The instances are polled, because a slow listener of the application would delay their events. */
     private static final long POLL_MILLIS = 250;
@@ -68,25 +66,35 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
     @SuppressWarnings("FutureReturnValueIgnored") // a request reports its failure through its stage
     public void start() {
         String address = "users:" + instances.name();
-        UserReplication.Transport transport = (to, payload) -> node.messaging().request(to, address, payload, TIMEOUT);
+        UserReplication.Transport transport =
+                (to, payload) -> node.messaging().request(to, address, payload, Instances.TIMEOUT);
         Runnable poll = () -> replication.onInstances(instances.others(), transport);
         Subscription handler = node.messaging().handle(address, MessageHandler.consuming(request -> {
             poll.run();
             replication.onRequest(request.from(), request.payload());
         }));
         sessions.accept();
-        instances.start(forwarder::deliver);
+        instances.start(forwarder::deliver, this::onGap);
         CustomizableThreadFactory threads = new CustomizableThreadFactory("barrel-p2p-stomp-");
         threads.setDaemon(true);
         ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(threads);
         poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        poller.scheduleWithFixedDelay(instances::reportGaps, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         running = List.of(
                 poller::shutdown, instances::stop, handler, () -> replication.onInstances(List.of(), transport));
     }
 
+    /** Only a disconnect tells a client that it must reload its state. A relay does the same when it loses its broker. */
+    private void onGap(NodeId sender) {
+        log.warn(
+                "Disconnecting the STOMP clients, which have missed messages of {}. Look for a long pause or a network partition",
+                sender);
+        sessions.disconnectFrom(broker);
+    }
+
     /** Waits until all instances send to this one, so that its first clients miss nothing. */
     public void beforeReady() {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + Instances.TIMEOUT.toNanos();
         while (node.node()
                         .filter(info -> info.state() == NodeState.JOINED && info.catchingUp())
                         .isPresent()

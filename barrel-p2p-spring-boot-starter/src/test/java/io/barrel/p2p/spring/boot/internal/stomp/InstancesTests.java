@@ -8,6 +8,7 @@ import io.barrel.p2p.scope.Scope;
 import io.barrel.p2p.test.InMemoryCluster;
 import io.barrel.p2p.test.TestCluster;
 import io.barrel.p2p.test.TestNode;
+import io.barrel.p2p.wire.NodeId;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who receives the bridge's messages, in virtual time. */
 class InstancesTests {
@@ -35,8 +37,55 @@ class InstancesTests {
         List<Bridged> all =
                 new ArrayList<>(cluster.nodes().stream().map(Bridged::new).toList());
         cluster.awaitConnected();
-        cluster.advance(PATIENCE);
+        settle(cluster, all);
         return all;
+    }
+
+    private static void settle(InMemoryCluster cluster, List<Bridged> all) {
+        for (int second = 0; second < 60; second++) {
+            all.forEach(one -> one.instances.reportGaps());
+            cluster.advance(Duration.ofSeconds(1));
+        }
+    }
+
+    /** The message is sent before or after the instance is marked dead. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void onlyTheInstanceThatMissedAMessageIsNotified(int secondsIntoPartition) {
+        try (InMemoryCluster cluster = cluster(3, 1)) {
+            List<Bridged> all = bridge(cluster);
+            cluster.partition(cluster.node(2));
+            cluster.advance(Duration.ofSeconds(secondsIntoPartition));
+
+            all.get(0).send("missed");
+            settle(cluster, all);
+            cluster.heal();
+            settle(cluster, all);
+
+            assertThat(all).map(one -> one.received.size()).containsExactly(0, 1, 0);
+            assertThat(all).map(one -> one.gaps.size()).containsExactly(0, 0, 1);
+        }
+    }
+
+    @Test
+    void shortPauseAndRestartAreNoGaps() {
+        try (InMemoryCluster cluster = cluster(3, 1)) {
+            List<Bridged> all = bridge(cluster);
+            cluster.crash(cluster.node(2));
+            all.remove(2).instances.stop();
+            cluster.pause(cluster.node(1));
+
+            all.get(0).send("late");
+            cluster.advance(Duration.ofSeconds(1));
+            cluster.resume(cluster.node(1));
+            settle(cluster, all);
+            cluster.restart(cluster.node(2));
+            all.add(new Bridged(cluster.node(2)));
+            settle(cluster, all);
+
+            assertThat(all.get(1).received).containsExactly("late");
+            assertThat(all).flatMap(one -> one.gaps).isEmpty();
+        }
     }
 
     @Test
@@ -126,6 +175,8 @@ class InstancesTests {
                             .as("failures of %s", receiver.node)
                             .isZero();
                     receiver.received.clear();
+                    receiver.instances.reportGaps();
+                    assertThat(receiver.gaps).isEmpty();
                 }
             }
         }
@@ -136,12 +187,13 @@ class InstancesTests {
         final TestNode node;
         final Instances instances;
         final List<String> received = new ArrayList<>();
+        final List<NodeId> gaps = new ArrayList<>();
         final MeterRegistry meters = new SimpleMeterRegistry();
 
         Bridged(TestNode node) {
             this.node = node;
             this.instances = new Instances(node.p2p());
-            instances.start(content -> received.add(Fields.readText(content)));
+            instances.start(content -> received.add(Fields.readText(content)), gaps::add);
             node.p2p().metrics().bindTo(meters);
         }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.p2p.wire.NodeId;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -176,6 +177,26 @@ class StompBridgeTests {
 
         template(first).convertAndSend("/topic/news", "end");
         assertThat(staying.untilEnd()).isEmpty();
+    }
+
+    @Test
+    void clientsThatMissedAMessageAreDisconnectedAndCanReturn() throws Exception {
+        NodeApplication first = start();
+        NodeApplication second = start();
+        Tab complete = open(first, "ada");
+        Tab stale = open(second, "ben");
+        NodeId name = second.name();
+        second.node().stop();
+        await().atMost(PATIENCE).until(() -> !users(first).replication.isKnownTo(name));
+
+        template(first).convertAndSend("/topic/news", "missed");
+        second.node().start();
+
+        assertThat(stale.closed).succeedsWithin(PATIENCE);
+        Tab returned = open(second, "ben");
+        template(first).convertAndSend("/topic/news", "end");
+        assertThat(returned.untilEnd()).isEmpty();
+        assertThat(complete.untilEnd()).containsExactly("missed");
     }
 
     @Test
