@@ -37,6 +37,9 @@ barrel.p2p.cache.wrap: true
 spring.config.activate.on-profile: http-sessions
 spring.autoconfigure.exclude: ""
 ---
+spring.config.activate.on-profile: stomp-broker
+barrel.p2p.stomp.enabled: true
+---
 spring.config.activate.on-profile: quartz
 spring.quartz:
   job-store-type: jdbc

@@ -14,7 +14,7 @@ class Chat implements WebSocketMessageBrokerConfigurer {
     private final boolean relay;
 
     Chat(Environment environment) {
-        this.relay = environment.matchesProfiles("stomp-broker");
+        this.relay = environment.matchesProfiles("relay");
     }
 
     @Override

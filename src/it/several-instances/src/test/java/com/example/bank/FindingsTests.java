@@ -58,13 +58,12 @@ class FindingsTests {
     void librariesThatHoldNoStateAreNotReported() {
         try (Instance instance = Instance.start(
                 "unused",
-                List.of("stateless"),
+                List.of("stateless", "relay"),
                 "--spring.jpa.properties.hibernate.classcache.com.example.bank.Account=read-only",
                 "--spring.security.oauth2.client.registration.partner.authorization-grant-type=client_credentials",
                 "--spring.quartz.auto-startup=false")) {
             assertThat(instance.listed("advice"))
-                    .containsExactlyInAnyOrder(
-                            "hibernate-query-cache", "stomp-broker", "interest.credit", "modulith-events");
+                    .containsExactlyInAnyOrder("hibernate-query-cache", "interest.credit", "modulith-events");
         }
     }
 

@@ -1,16 +1,9 @@
 package com.example.bank;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.roster.Roster;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -23,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** One instance of the bank. Those of a cluster share a database. */
-record Instance(ConfigurableApplicationContext context) implements AutoCloseable {
+record Instance(ConfigurableApplicationContext context) implements Site, AutoCloseable {
 
     /**
      * The subjects of the findings. The profile that fixes one has its name, up to the dot. The query cache comes first, because Hibernate
@@ -40,8 +33,6 @@ record Instance(ConfigurableApplicationContext context) implements AutoCloseable
             "interest.credit",
             "quartz",
             "modulith-events");
-
-    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     static {
         Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
@@ -79,21 +70,9 @@ record Instance(ConfigurableApplicationContext context) implements AutoCloseable
                 .toList();
     }
 
-    String send(String method, String path) {
-        HttpResponse<String> response = send(HTTP, method, path);
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return response.body();
-    }
-
-    HttpResponse<String> send(HttpClient browser, String method, String path) {
-        return browser.sendAsync(request(method, path), BodyHandlers.ofString()).join();
-    }
-
-    HttpRequest request(String method, String path) {
-        String port = context.getEnvironment().getProperty("local.server.port");
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .method(method, BodyPublishers.noBody())
-                .build();
+    @Override
+    public int port() {
+        return context.getEnvironment().getRequiredProperty("local.server.port", int.class);
     }
 
     JdbcTemplate database() {
