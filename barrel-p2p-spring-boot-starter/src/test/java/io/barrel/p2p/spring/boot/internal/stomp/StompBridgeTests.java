@@ -13,14 +13,18 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.messaging.MessageHeaders;
 import org.springframework.messaging.simp.SimpMessageHeaderAccessor;
 import org.springframework.messaging.simp.SimpMessageType;
@@ -28,6 +32,7 @@ import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.messaging.simp.user.DefaultUserDestinationResolver;
 import org.springframework.messaging.simp.user.MultiServerUserRegistry;
 import org.springframework.messaging.simp.user.SimpUserRegistry;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.socket.CloseStatus;
 import org.springframework.web.socket.messaging.DefaultSimpUserRegistry;
 
@@ -197,6 +202,25 @@ class StompBridgeTests {
         template(first).convertAndSend("/topic/news", "end");
         assertThat(returned.untilEnd()).isEmpty();
         assertThat(complete.untilEnd()).containsExactly("missed");
+    }
+
+    @Test
+    void neitherABlockedEventListenerNorARollbackHoldsAMessageBack() throws Exception {
+        NodeApplication first = start();
+        CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+        opened.push(() -> unblocked.complete(true));
+        first.node().subscribe(event -> unblocked.join());
+        Tab there = open(start(), "ada");
+        await().atMost(PATIENCE).until(() -> users(first).getUser("ada") != null);
+
+        DataSource database = new DriverManagerDataSource("jdbc:h2:mem:");
+        new TransactionTemplate(new DataSourceTransactionManager(database)).executeWithoutResult(transaction -> {
+            template(first).convertAndSend("/topic/news", "rolled back");
+            transaction.setRollbackOnly();
+        });
+        template(first).convertAndSend("/topic/news", "end");
+
+        assertThat(there.untilEnd()).containsExactly("rolled back");
     }
 
     @Test
