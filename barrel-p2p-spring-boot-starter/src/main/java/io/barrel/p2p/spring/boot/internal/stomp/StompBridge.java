@@ -19,6 +19,7 @@ import org.springframework.messaging.simp.broker.SimpleBrokerMessageHandler;
 import org.springframework.messaging.simp.user.UserDestinationMessageHandler;
 import org.springframework.messaging.support.InterceptableChannel;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import org.springframework.scheduling.support.TaskUtils;
 
 /** Attaches the bridge to Spring's simple broker, and runs it while the node runs. */
 public final class StompBridge implements SmartInitializingSingleton, SmartLifecycle {
@@ -63,7 +64,7 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // a request reports its failure through its stage
+    @SuppressWarnings("FutureReturnValueIgnored") // the tasks log their failures
     public void start() {
         String address = "users:" + instances.name();
         UserReplication.Transport transport =
@@ -78,8 +79,10 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
         CustomizableThreadFactory threads = new CustomizableThreadFactory("barrel-p2p-stomp-");
         threads.setDaemon(true);
         ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor(threads);
-        poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
-        poller.scheduleWithFixedDelay(instances::reportGaps, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        for (Runnable task : List.of(poll, instances::reportGaps)) {
+            Runnable logged = TaskUtils.decorateTaskWithErrorHandler(task, null, true);
+            poller.scheduleWithFixedDelay(logged, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
         running = List.of(
                 poller::shutdown, instances::stop, handler, () -> replication.onInstances(List.of(), transport));
     }
@@ -87,7 +90,8 @@ public final class StompBridge implements SmartInitializingSingleton, SmartLifec
     /** Only a disconnect tells a client that it must reload its state. A relay does the same when it loses its broker. */
     private void onGap(NodeId sender) {
         log.warn(
-                "Disconnecting the STOMP clients, which have missed messages of {}. Look for a long pause or a network partition",
+                "Disconnecting the STOMP clients, which have missed messages of {}. Look for a long pause, overload"
+                        + " or a network partition",
                 sender);
         sessions.disconnectFrom(broker);
     }
