@@ -82,7 +82,7 @@ final class Instances {
     void stop() {
         List<Subscription> former = registrations;
         registrations = List.of();
-        known.values().forEach(recipient -> recipient.window.acquire(SendWindow.MAX_BYTES));
+        known.values().forEach(recipient -> recipient.backpressure.acquire(SendBackpressure.MAX_BYTES));
         known.clear();
         former.forEach(Subscription::close);
     }
@@ -109,7 +109,7 @@ final class Instances {
                 to,
                 (key, old) -> old != null && old.id.equals(itsId)
                         ? old
-                        : new Recipient(to, itsId, new SendWindow(), new AtomicBoolean()));
+                        : new Recipient(to, itsId, new SendBackpressure(), new AtomicBoolean()));
     }
 
     /** Notifies the instances that have missed messages, once they are back. To be called periodically. */
@@ -129,10 +129,12 @@ final class Instances {
 
     /** A node that has left does not learn of new instances, so its first recipient passes the message on to them. */
     void sendToAll(Fields content) {
-        Set<Recipient> absent = new HashSet<>(known.values());
+        // Before the look-up, because an instance that appears meanwhile has missed nothing.
+        List<Recipient> withoutGap =
+                known.values().stream().filter(other -> !other.gap.get()).toList();
         List<Recipient> recipients = recipients();
-        recipients.forEach(absent::remove);
-        absent.forEach(other -> other.gap.set(true));
+        Set<Recipient> present = new HashSet<>(recipients);
+        withoutGap.stream().filter(other -> !present.contains(other)).forEach(absent -> absent.gap.set(true));
         ByteBuffer plain = new Fields().add(content).toBuffer();
         for (Recipient to : recipients) {
             if (leaving && to.equals(recipients.get(0))) {
@@ -164,13 +166,13 @@ final class Instances {
     /** The node reports a failure as {@code calls_failing}. An oversized message is no fault of the recipient. */
     private void send(Recipient to, ByteBuffer payload) {
         int size = payload.remaining();
-        int permits = to.window.acquire(size + OVERHEAD_BYTES);
+        int permits = to.backpressure.acquire(size + OVERHEAD_BYTES);
         node.messaging().send(to.node, name, payload).whenComplete((sent, failure) -> {
             boolean lost = failure != null && size <= Messaging.MAX_PAYLOAD;
             to.gap.compareAndSet(false, lost);
-            to.window.release(permits, !lost);
+            to.backpressure.release(permits, !lost);
         });
     }
 
-    private record Recipient(NodeId node, String id, SendWindow window, AtomicBoolean gap) {}
+    private record Recipient(NodeId node, String id, SendBackpressure backpressure, AtomicBoolean gap) {}
 }

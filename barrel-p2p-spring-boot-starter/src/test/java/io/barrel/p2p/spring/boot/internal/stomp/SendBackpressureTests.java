@@ -7,13 +7,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-class SendWindowTests {
+class SendBackpressureTests {
 
-    private final SendWindow window = new SendWindow();
+    private final SendBackpressure backpressure = new SendBackpressure();
 
     @Test
     void oversizedMessageTakesTheWholeWindow() {
-        assertThat(window.acquire(2 * SendWindow.MAX_BYTES)).isEqualTo(SendWindow.MAX_BYTES);
+        assertThat(backpressure.acquire(2 * SendBackpressure.MAX_BYTES)).isEqualTo(SendBackpressure.MAX_BYTES);
     }
 
     /** If each of them waited, they would take hours. */
@@ -21,11 +21,11 @@ class SendWindowTests {
     @Tag("long")
     @Timeout(60)
     void stalledInstanceDelaysOnlyTheFirstMessage() {
-        int all = window.acquire(SendWindow.MAX_BYTES);
+        int all = backpressure.acquire(SendBackpressure.MAX_BYTES);
 
-        assertThat(IntStream.range(0, 10_000).map(i -> window.acquire(1))).containsOnly(0);
+        assertThat(IntStream.range(0, 10_000).map(i -> backpressure.acquire(1))).containsOnly(0);
 
-        window.release(all, true);
-        assertThat(window.acquire(1)).isOne();
+        backpressure.release(all, true);
+        assertThat(backpressure.acquire(1)).isOne();
     }
 }

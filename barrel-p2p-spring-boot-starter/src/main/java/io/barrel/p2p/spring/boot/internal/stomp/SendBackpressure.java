@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * Applies backpressure to the threads that send to one instance, because Spring gives them no future to wait for, and
  * a burst would overflow the node's queue. An instance that stops acknowledging delays them only once. Thread-safe.
  */
-final class SendWindow {
+final class SendBackpressure {
 
     /** As much as a receiver buffers for one address. */
     static final int MAX_BYTES = 1 << 20;
