@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.client.service;
 
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.state.service.ServiceNames;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
@@ -38,7 +39,7 @@ final class ServiceCall {
     private final boolean repeatable;
     private final LongSupplier nanos;
     private final long deadlineNanos;
-    private final CompletableFuture<ByteBuffer> result = new CompletableFuture<>();
+    private final HandoffFuture<ByteBuffer> result;
     private int tries;
 
     private volatile @Nullable Attempt current;
@@ -77,6 +78,8 @@ final class ServiceCall {
         this.choice = choice;
         this.repeatable = repeatable;
         this.nanos = nanos;
+        // One stage propagates a cancellation, and the registry adds one to a repeatable call.
+        this.result = new HandoffFuture<>(repeatable ? 2 : 1);
         this.deadlineNanos = nanos.getAsLong() + timeout.toNanos();
     }
 
@@ -111,6 +114,7 @@ final class ServiceCall {
                 instance.node(), ServiceNames.address(instance.service()), payload, context, remaining);
         current = new Attempt(instance.node(), request, untried.isEmpty() || tries == MAX_TRIES);
         propagateCancel();
+        HandoffFuture.link(request, result);
         request.whenComplete((reply, failure) -> {
             if (failure == null) {
                 result.complete(reply);

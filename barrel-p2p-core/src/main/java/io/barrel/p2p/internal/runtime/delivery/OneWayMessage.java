@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.runtime.delivery;
 
-import io.barrel.p2p.internal.runtime.loop.HandoffFuture;
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 package io.barrel.p2p.internal.runtime.loop;
 
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.protocol.rpc.Delivery;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -1,8 +1,10 @@
 package io.barrel.p2p.internal.client.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.event.Subscription;
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.messaging.MessageHandler;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingException;
@@ -38,13 +40,13 @@ class ServiceCallTests {
     private static final class RecordingMessaging implements Messaging {
 
         private final List<String> nodes = new ArrayList<>();
-        private final List<CompletableFuture<ByteBuffer>> replies = new ArrayList<>();
+        private final List<HandoffFuture<ByteBuffer>> replies = new ArrayList<>();
 
         @Override
         public CompletionStage<ByteBuffer> request(
                 NodeId to, String address, ByteBuffer payload, Map<String, String> context, Duration timeout) {
             nodes.add(to.name());
-            CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
+            HandoffFuture<ByteBuffer> reply = new HandoffFuture<>(0);
             replies.add(reply);
             return reply;
         }
@@ -101,6 +103,15 @@ class ServiceCallTests {
         messaging.replies.get(2).complete(ByteBuffer.allocate(3));
         assertThat(call).isCompletedWithValue(ByteBuffer.allocate(3));
         assertThat(messaging.nodes).containsExactlyInAnyOrder("a", "b", "c");
+    }
+
+    @Test
+    void blockedCallerTakesTheReplyItself() {
+        CompletableFuture<ByteBuffer> result = call(Duration.ofSeconds(5));
+        new Thread(result::join).start();
+        HandoffFuture<ByteBuffer> reply = messaging.replies.get(0);
+        await().until(() -> reply.tryHandOff(() -> reply.complete(ByteBuffer.allocate(3))));
+        await().untilAsserted(() -> assertThat(result).isCompletedWithValue(ByteBuffer.allocate(3)));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.internal.messaging;
 
 import io.barrel.p2p.gossip.Broadcast;
 import io.barrel.p2p.gossip.Lagged;
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import io.barrel.p2p.internal.protocol.rpc.MessageChecks;
 import io.barrel.p2p.messaging.Message;
 import io.barrel.p2p.messaging.MessageHandler;
@@ -114,10 +115,8 @@ final class MessageObservations {
     }
 
     /** Callbacks on the result run in the scope of the observation. */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
     private <T> CompletionStage<T> endOnCompletion(Observation observation, CompletionStage<T> sent) {
-        // Same class as the future of the send, which determines how waiting for it behaves.
-        CompletableFuture<T> result = sent.toCompletableFuture().newIncompleteFuture();
+        CompletableFuture<T> result = HandoffFuture.dependentOn(sent);
         sent.whenComplete((value, failure) -> {
             try {
                 end(observation, failure);
@@ -125,11 +124,6 @@ final class MessageObservations {
             } finally {
                 // The caller waits for the result, even if an observation handler throws.
                 complete(result, value, failure);
-            }
-        });
-        result.whenComplete((value, failure) -> {
-            if (result.isCancelled()) {
-                sent.toCompletableFuture().cancel(true);
             }
         });
         return result;

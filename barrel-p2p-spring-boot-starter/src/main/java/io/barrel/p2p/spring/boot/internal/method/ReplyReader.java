@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.internal.method;
 
+import io.barrel.p2p.internal.base.concurrent.HandoffFuture;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -34,11 +35,9 @@ public interface ReplyReader<T> {
      *
      * @param failing translates the failure of the request into that of the result
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // the callback for a cancellation cannot fail
     static <T> CompletableFuture<@Nullable T> from(
             CompletionStage<ByteBuffer> request, ReplyReader<T> reading, UnaryOperator<Throwable> failing) {
-        // Same class as the request's future, which determines how waiting for it behaves.
-        CompletableFuture<@Nullable T> result = request.toCompletableFuture().newIncompleteFuture();
+        CompletableFuture<@Nullable T> result = HandoffFuture.dependentOn(request);
         request.whenComplete((reply, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(failing.apply(cause(failure)));
@@ -49,11 +48,6 @@ public interface ReplyReader<T> {
             } catch (Exception | Error e) {
                 // The future must complete in any case.
                 result.completeExceptionally(e);
-            }
-        });
-        result.whenComplete((value, failure) -> {
-            if (result.isCancelled()) {
-                request.toCompletableFuture().cancel(true);
             }
         });
         return result;

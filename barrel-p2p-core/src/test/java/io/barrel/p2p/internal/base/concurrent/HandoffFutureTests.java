@@ -1,4 +1,4 @@
-package io.barrel.p2p.internal.runtime.loop;
+package io.barrel.p2p.internal.base.concurrent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -62,6 +63,38 @@ class HandoffFutureTests {
         future.complete(1);
         assertThat(waiter).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(1);
         assertThat(stages.join() + other.join()).isEqualTo(5);
+    }
+
+    private static CompletableFuture<Thread> completerOf(CompletionStage<?> source) {
+        CompletableFuture<Thread> result = HandoffFuture.dependentOn(source);
+        source.whenComplete((value, failure) -> result.complete(Thread.currentThread()));
+        return result;
+    }
+
+    @Test
+    void threadThatWaitsAtTheEndOfAChainRunsAllOfIt() {
+        CompletableFuture<Thread> last = completerOf(completerOf(future));
+        CompletableFuture<Boolean> ranItself = elsewhere(() -> last.get() == Thread.currentThread());
+        await().until(() -> future.tryHandOff(() -> future.complete(1)));
+        assertThat(ranItself).succeedsWithin(AWAIT_TIMEOUT).isEqualTo(true);
+    }
+
+    @Test
+    void stageOfTheApplicationWithinAChainPreventsTheHandoff() {
+        CompletableFuture<Thread> middle = completerOf(future);
+        CompletableFuture<Thread> last = completerOf(middle);
+        CompletableFuture<String> stage = middle.thenApply(Thread::getName);
+        CompletableFuture<Thread> waiter = elsewhere(last::get);
+        await().until(() -> last.getNumberOfDependents() == 2);
+        assertThat(future.tryHandOff(() -> future.complete(1))).isFalse();
+        future.complete(1);
+        assertThat(CompletableFuture.allOf(stage, waiter)).succeedsWithin(AWAIT_TIMEOUT);
+    }
+
+    @Test
+    void cancellingTheEndOfAChainCancelsItsSource() {
+        completerOf(completerOf(future)).cancel(true);
+        assertThat(future).isCancelled();
     }
 
     @Test

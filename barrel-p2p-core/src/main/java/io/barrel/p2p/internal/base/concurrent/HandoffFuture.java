@@ -1,7 +1,7 @@
-package io.barrel.p2p.internal.runtime.loop;
+package io.barrel.p2p.internal.base.concurrent;
 
-import io.barrel.p2p.internal.base.concurrent.SpinWait;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +27,9 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
     /** The waiting thread, then the completion handed to it; null if none waits. */
     private volatile @Nullable Object waiter;
 
+    /** The future that an internal stage of this one completes; null if there is none. */
+    private volatile @Nullable HandoffFuture<?> dependent;
+
     /** Whether the stage that unparks the waiter on completion is registered. Only for that thread. */
     private boolean wakeUpRegistered;
 
@@ -39,17 +42,42 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
         this.internalStages = internalStages;
     }
 
+    /** A future for one stage of the source to complete. Cancelling it cancels the source. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback cannot fail
+    public static <U> CompletableFuture<U> dependentOn(CompletionStage<?> stage) {
+        CompletableFuture<?> source = stage.toCompletableFuture();
+        // Other classes of futures have their own way of waiting.
+        CompletableFuture<U> result =
+                source instanceof HandoffFuture ? new HandoffFuture<>(1) : source.newIncompleteFuture();
+        link(source, result);
+        result.whenComplete((value, failure) -> {
+            if (result.isCancelled()) {
+                source.cancel(true);
+            }
+        });
+        return result;
+    }
+
+    /** Lets the thread that waits for the result also complete the source, one stage of which completes the result. */
+    public static void link(CompletionStage<?> source, CompletionStage<?> result) {
+        if (source instanceof HandoffFuture<?> first && result instanceof HandoffFuture<?> second) {
+            first.dependent = second;
+        }
+    }
+
     /** Hands a completion to the waiting thread; false if none waits, or stages of the application would run on it. */
     public final boolean tryHandOff(Runnable completion) {
+        // One more stage wakes the thread, or completes the dependent future.
+        if (getNumberOfDependents() > internalStages + 1) {
+            return false;
+        }
         Object current = waiter;
-        // One more stage wakes the thread.
-        if (current instanceof Thread thread
-                && getNumberOfDependents() <= internalStages + 1
-                && WAITER.compareAndSet(this, current, completion)) {
+        if (current instanceof Thread thread && WAITER.compareAndSet(this, current, completion)) {
             LockSupport.unpark(thread);
             return true;
         }
-        return false;
+        HandoffFuture<?> next = dependent;
+        return next != null && next.tryHandOff(completion);
     }
 
     @Override
