@@ -15,14 +15,13 @@ import java.util.function.Predicate;
  */
 final class AckingSender {
 
-    /** How long an acknowledgement waits for another frame to carry it, in milliseconds: at least this long, at most twice. */
-    static final long ACK_DELAY_MILLIS = 10;
+    /** How long an acknowledgement waits at most for another frame to carry it, in milliseconds. */
+    static final long ACK_DELAY_MILLIS = 20;
 
     private final Effects<MessageFrame, ExchangeTimer, ExchangeOutput> effects;
     private final ExchangeTimers timers;
     private final Predicate<NodeId> linked;
     private final Set<Conversation> ackPending = new LinkedHashSet<>();
-    private final Set<Conversation> ackOverdue = new LinkedHashSet<>();
     private final Set<Conversation> ackUrgent = new LinkedHashSet<>();
 
     AckingSender(ExchangeContext context, Predicate<NodeId> linked) {
@@ -59,8 +58,9 @@ final class AckingSender {
 
     private void send(Conversation conversation, MessageFrame frame) {
         conversation.receiveWindow.onAckSent();
-        ackPending.remove(conversation);
-        ackOverdue.remove(conversation);
+        if (ackPending.remove(conversation) && ackPending.isEmpty()) {
+            timers.cancel(ExchangeTimer.ACKNOWLEDGE);
+        }
         ackUrgent.remove(conversation);
         effects.send(conversation.peer, conversation.lane(), frame);
     }
@@ -83,19 +83,14 @@ final class AckingSender {
         if (urgent || conversation.receiveWindow.isAckUrgent()) {
             ackUrgent.add(conversation);
             timers.schedule(ExchangeTimer.ACKNOWLEDGE_NOW, 0);
-        } else if (!ackOverdue.contains(conversation)) {
+        } else {
             ackPending.add(conversation);
             timers.schedule(ExchangeTimer.ACKNOWLEDGE, ACK_DELAY_MILLIS);
         }
     }
 
     void flushAcks() {
-        flushAcks(ackOverdue);
-        ackOverdue.addAll(ackPending);
-        ackPending.clear();
-        if (!ackOverdue.isEmpty()) {
-            timers.schedule(ExchangeTimer.ACKNOWLEDGE, ACK_DELAY_MILLIS);
-        }
+        flushAcks(ackPending);
     }
 
     void flushUrgentAcks() {

@@ -97,7 +97,7 @@ final class ClientSide {
             return;
         }
         if (frame.kind().isNumbered() && conversation.receiveWindow.isNext(frame.number())) {
-            conversation.receiveWindow.addConsumed();
+            conversation.receiveWindow.addConsumed(frame.payload().remaining());
             OutboundCall pending = conversation.outboundRequests.remove(frame.request());
             // A message without a reply may have failed.
             OutboundCall call = pending == null ? conversation.sendWindow.unackedCall(frame.request()) : pending;

@@ -43,9 +43,22 @@ final class DeadlineWheel {
         size++;
     }
 
+    /** The tick after the deadline of a call: late by a tick, but never early. */
+    static long expiry(OutboundCall call) {
+        return (call.deadline / TICK_MILLIS + 1) * TICK_MILLIS;
+    }
+
     private static int slot(OutboundCall call) {
-        // The slot after the deadline: late by a tick, but never early.
-        return (int) ((call.deadline / TICK_MILLIS + 1) % SLOTS);
+        return (int) (expiry(call) / TICK_MILLIS % SLOTS);
+    }
+
+    /** The time of the next slot with a call. The wheel must not be empty. */
+    long nextExpiry() {
+        long next = tick + 1;
+        while (slots[(int) (next % SLOTS)] == null) {
+            next++;
+        }
+        return next * TICK_MILLIS;
     }
 
     void remove(OutboundCall call) {

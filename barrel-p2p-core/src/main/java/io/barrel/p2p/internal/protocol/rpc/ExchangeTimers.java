@@ -21,6 +21,12 @@ final class ExchangeTimers {
         }
     }
 
+    void cancel(ExchangeTimer timer) {
+        if (scheduled.remove(timer)) {
+            effects.cancel(timer);
+        }
+    }
+
     void onFired(ExchangeTimer timer) {
         scheduled.remove(timer);
     }

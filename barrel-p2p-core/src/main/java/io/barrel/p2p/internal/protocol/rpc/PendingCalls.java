@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 final class PendingCalls {
 
     private final ExchangeContext context;
-    private final ExchangeTimers timers;
     private final Consumer<OutboundCall> abandoned;
     private final DeadlineWheel deadlines = new DeadlineWheel();
+    private long wakeAt = Long.MAX_VALUE;
 
     /**
      * Creates it without calls.
@@ -21,7 +21,6 @@ final class PendingCalls {
      */
     PendingCalls(ExchangeContext context, Consumer<OutboundCall> abandoned) {
         this.context = context;
-        this.timers = context.timers();
         this.abandoned = abandoned;
     }
 
@@ -31,7 +30,15 @@ final class PendingCalls {
 
     void register(OutboundCall call, long now) {
         deadlines.add(call, now);
-        timers.schedule(ExchangeTimer.DEADLINES, DeadlineWheel.TICK_MILLIS);
+        wakeBy(DeadlineWheel.expiry(call), now);
+    }
+
+    /** The timer stays when a call ends, so calls with the same timeout set it once in that time. */
+    private void wakeBy(long time, long now) {
+        if (time < wakeAt) {
+            wakeAt = time;
+            context.effects().schedule(ExchangeTimer.DEADLINES, time - now);
+        }
     }
 
     /** Fails a call that cannot begin. */
@@ -77,9 +84,10 @@ final class PendingCalls {
 
     /** Fails the calls that have timed out. */
     void expire(long now) {
+        wakeAt = Long.MAX_VALUE;
         deadlines.advance(now, this::onTimeout);
         if (!deadlines.isEmpty()) {
-            timers.schedule(ExchangeTimer.DEADLINES, DeadlineWheel.TICK_MILLIS);
+            wakeBy(deadlines.nextExpiry(), now);
         }
     }
 

@@ -113,8 +113,9 @@ final class ReceiveWindow {
     }
 
     /** The next frame needs no handler: it counts as finished now, unless earlier ones are not. */
-    void addConsumed() {
+    void addConsumed(int payloadBytes) {
         receive();
+        ackPendingBytes += SendWindow.OVERHEAD_BYTES + payloadBytes;
         if (unconsumed.isEmpty()) {
             consumed = received;
         }

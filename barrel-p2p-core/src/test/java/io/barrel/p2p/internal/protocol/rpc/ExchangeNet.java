@@ -67,6 +67,8 @@ final class ExchangeNet {
         final Map<OutboundCall, List<OutboundCall>> divided = new HashMap<>();
 
         private final Deque<Runnable> divisions = new ArrayDeque<>();
+        private final Map<ExchangeTimer, Object> timers = new HashMap<>();
+        int timersFired;
 
         /** Takes what is for handlers, and learns what became of calls, in place of the handlers here. */
         @Nullable
@@ -220,9 +222,17 @@ final class ExchangeNet {
                     later(after(conversation, random.nextInt(3)) - now, () -> run(deliver.delivery()));
                 }
             } else if (output instanceof RecordingEffects.Schedule schedule) {
-                later(
-                        schedule.delayMillis(),
-                        () -> handle(new ExchangeInput.TimerFired(schedule.timer(ExchangeTimer.class))));
+                ExchangeTimer timer = schedule.timer(ExchangeTimer.class);
+                Object token = new Object();
+                timers.put(timer, token);
+                later(schedule.delayMillis(), () -> {
+                    if (timers.remove(timer, token)) {
+                        timersFired++;
+                        handle(new ExchangeInput.TimerFired(timer));
+                    }
+                });
+            } else if (output instanceof RecordingEffects.Cancel cancel) {
+                timers.remove(cancel.timer());
             } else if (output instanceof ExchangeOutput.LinkNeeded connect) {
                 later(5, () -> connect(this, nodes.get(connect.peer())));
             } else if (output instanceof ExchangeOutput.Completed completed) {

@@ -8,12 +8,14 @@ import io.barrel.p2p.internal.protocol.rpc.MessageFrame.Kind;
 import io.barrel.p2p.messaging.Messaging;
 import io.barrel.p2p.messaging.MessagingConfig;
 import io.barrel.p2p.messaging.MessagingFailure;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of messages: delivered, answered, refused, abandoned. */
@@ -43,6 +45,41 @@ class ExchangeTests {
         assertThat(a.outcome(call)).isEqualTo("ok hello");
         assertThat(a.exchange.pending()).isZero();
         assertThat(a.exchange.isIdle(b.id) && b.exchange.isIdle(a.id)).isTrue();
+    }
+
+    @Test
+    void pacedRequestsFireNoTimer() {
+        for (int i = 0; i < 100; i++) {
+            a.request(b, "echo", "hello");
+            net.run(12);
+        }
+        assertThat(a.ended).hasSize(100);
+        assertThat(a.timersFired + b.timersFired).isZero();
+    }
+
+    @Test
+    void eachOfSeveralTimeoutsIsKept() {
+        b.slow.add("echo");
+        List<OutboundCall> calls = Stream.of(60_000, 10_240, 5_000, 100)
+                .map(timeout -> a.submit(b, "echo", "x", true, timeout))
+                .toList();
+        for (int i = calls.size() - 1; i >= 0; i--) {
+            net.run(calls.get(i).timeoutMillis() - net.now - 1);
+            assertThat(a.outcome(calls.get(i))).isEqualTo("under way");
+            net.run(1 + DeadlineWheel.TICK_MILLIS);
+            assertThat(a.outcome(calls.get(i))).isEqualTo("TIMEOUT");
+        }
+    }
+
+    /** Each fills the window, and the caller has no frame that could carry an acknowledgement. */
+    @Test
+    void largeRepliesDoNotWaitForDelayedAcks() {
+        b.slow.add("echo");
+        numbered("m", 10).forEach(text -> a.request(b, "echo", text));
+        net.run(100);
+        b.before.forEach(request -> b.handle(new ExchangeInput.Replied(request, ByteBuffer.allocate(600_000))));
+        net.run(100);
+        assertThat(a.ended.keySet()).hasSize(10);
     }
 
     @Test
