@@ -31,7 +31,7 @@ final class LogMarker {
     /** The size of the log; 0 if there is none. SQLite keeps it beside the target of a symbolic link. */
     static long logBytes(Path file) {
         try {
-            return Files.size(SecureFiles.sibling(file.toRealPath(), "-wal"));
+            return Files.size(SecureFiles.sibling(Files.isSymbolicLink(file) ? file.toRealPath() : file, "-wal"));
         } catch (IOException e) {
             return 0;
         }

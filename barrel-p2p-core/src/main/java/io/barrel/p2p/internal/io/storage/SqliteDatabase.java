@@ -13,8 +13,10 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +73,12 @@ final class SqliteDatabase implements AutoCloseable {
             "CREATE TABLE formats (format INTEGER PRIMARY KEY, software TEXT NOT NULL)");
 
     private final Connection connection;
+
+    /** By their SQL. Closing the connection closes them. */
+    private final Map<String, PreparedStatement> prepared = new HashMap<>();
+
+    private final Table active = new Table("entries");
+    private final Table archive = new Table(ARCHIVE);
 
     private SqliteDatabase(Connection connection) {
         this.connection = connection;
@@ -215,21 +223,18 @@ final class SqliteDatabase implements AutoCloseable {
     /** Writes changes, all or none. Returns how many entries with a key there are more than before. */
     int write(Iterator<NodeOutput.Persist> changes) throws SQLException {
         connection.setAutoCommit(false);
-        executeSql(CREATE_ARCHIVE);
+        prepared(CREATE_ARCHIVE).execute();
         int added = 0;
-        try (Table active = new Table("entries");
-                Table archive = new Table(ARCHIVE)) {
-            while (changes.hasNext()) {
-                NodeOutput.Persist change = changes.next();
-                ReplicaEntry entry = change.entry();
-                boolean archived = entry != null && entry.isArchived();
-                boolean wasInOther = (archived ? active : archive).delete(change);
-                boolean wasHere = entry == null
-                        ? active.delete(change)
-                        : (archived ? archive : active).put(change.stateName(), entry);
-                if (!change.key().isEmpty()) {
-                    added += (entry == null ? 0 : 1) - (wasHere || wasInOther ? 1 : 0);
-                }
+        while (changes.hasNext()) {
+            NodeOutput.Persist change = changes.next();
+            ReplicaEntry entry = change.entry();
+            boolean archived = entry != null && entry.isArchived();
+            boolean wasInOther = (archived ? active : archive).delete(change);
+            boolean wasHere = entry == null
+                    ? active.delete(change)
+                    : (archived ? archive : active).put(change.stateName(), entry);
+            if (!change.key().isEmpty()) {
+                added += (entry == null ? 0 : 1) - (wasHere || wasInOther ? 1 : 0);
             }
         }
         // This commits.
@@ -237,42 +242,43 @@ final class SqliteDatabase implements AutoCloseable {
         return added;
     }
 
-    /** The statements that change one table. If one cannot be prepared, closing the database releases the others. */
-    private final class Table implements AutoCloseable {
+    private PreparedStatement prepared(String sql) throws SQLException {
+        PreparedStatement statement = prepared.get(sql);
+        if (statement == null) {
+            statement = connection.prepareStatement(sql);
+            prepared.put(sql, statement);
+        }
+        return statement;
+    }
 
-        private final PreparedStatement insert;
-        private final PreparedStatement update;
-        private final PreparedStatement delete;
+    /** The statements that change one table. */
+    private final class Table {
 
-        Table(String name) throws SQLException {
-            insert = connection.prepareStatement(
-                    "INSERT INTO " + name + " (version, value, hash, part, key) VALUES (?, ?, ?, ?, ?)");
-            update = connection.prepareStatement(
-                    "UPDATE " + name + " SET version=?, value=?, hash=? WHERE part=? AND key=?");
-            delete = connection.prepareStatement("DELETE FROM " + name + " WHERE part=? AND key=?");
+        private final String insert;
+        private final String update;
+        private final String delete;
+
+        Table(String name) {
+            insert = "INSERT INTO " + name + " (version, value, hash, part, key) VALUES (?, ?, ?, ?, ?)";
+            update = "UPDATE " + name + " SET version=?, value=?, hash=? WHERE part=? AND key=?";
+            delete = "DELETE FROM " + name + " WHERE part=? AND key=?";
         }
 
         /** Returns whether the key had a row. */
         boolean put(String stateName, ReplicaEntry entry) throws SQLException {
-            if (execute(update, stateName, entry) > 0) {
+            if (execute(prepared(update), stateName, entry) > 0) {
                 return true;
             }
-            execute(insert, stateName, entry);
+            execute(prepared(insert), stateName, entry);
             return false;
         }
 
         /** Returns whether the key had a row. */
         boolean delete(NodeOutput.Persist change) throws SQLException {
-            delete.setString(1, change.stateName());
-            delete.setBytes(2, change.key().toByteArray());
-            return delete.executeUpdate() > 0;
-        }
-
-        @Override
-        public void close() throws SQLException {
-            insert.close();
-            update.close();
-            delete.close();
+            PreparedStatement statement = prepared(delete);
+            statement.setString(1, change.stateName());
+            statement.setBytes(2, change.key().toByteArray());
+            return statement.executeUpdate() > 0;
         }
     }
 

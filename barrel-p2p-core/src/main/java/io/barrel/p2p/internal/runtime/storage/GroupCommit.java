@@ -44,6 +44,7 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
     private @Nullable B inFlight;
     private long begunMicros;
     private Loop.@Nullable Cancellable next;
+    private long nextAt;
     private boolean failing;
 
     /** The changes of one transaction, and the callers that wait for them. */
@@ -118,16 +119,25 @@ final class GroupCommit<B extends GroupCommit.Batch<B>> {
         }
         if (!failing && (pending.isAwaited() || pending.bytes() >= MAX_BATCH_BYTES)) {
             write();
-        } else if (next == null) {
-            next = loop.schedule(this::write, failing ? RETRY_MILLIS : lingerMillis.applyAsLong(pending));
+            return;
+        }
+        long delay = failing ? RETRY_MILLIS : lingerMillis.applyAsLong(pending);
+        if (next == null || loop.now() + delay < nextAt) {
+            cancelTimer();
+            nextAt = loop.now() + delay;
+            next = loop.schedule(this::write, delay);
         }
     }
 
-    private void write() {
+    private void cancelTimer() {
         if (next != null) {
             next.cancel();
             next = null;
         }
+    }
+
+    private void write() {
+        cancelTimer();
         B batch = pending;
         if (hasWork.test(batch)) {
             inFlight = batch;

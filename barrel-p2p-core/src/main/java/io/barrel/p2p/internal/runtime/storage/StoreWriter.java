@@ -12,6 +12,7 @@ import io.barrel.p2p.internal.runtime.loop.ExecutorShutdown;
 import io.barrel.p2p.internal.runtime.loop.InFlightLimit;
 import io.barrel.p2p.internal.runtime.loop.LoopCall;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
+import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.store.StoreStatus;
@@ -44,8 +45,8 @@ public final class StoreWriter {
      */
     private static final int BYTES_PER_DEFERRED = 128;
 
-    /** How long changes linger if a database has them sooner. */
-    static final long BESIDE_DATABASE_LINGER_MILLIS = 200;
+    /** How long changes linger that are stored elsewhere sooner: in a database, or on the node that wrote to a map. */
+    static final long REPLICA_LINGER_MILLIS = 200;
 
     /** A merge comes in many messages, and each transaction makes a file that an operator has to import. */
     static final long MERGE_LINGER_MILLIS = 2_000;
@@ -107,7 +108,7 @@ public final class StoreWriter {
                 loop,
                 WriteBatch::new,
                 batch -> !batch.isEmpty() || !deferred.isEmpty(),
-                batch -> batch.replaced.isEmpty() ? lingerMillis : MERGE_LINGER_MILLIS,
+                this::lingerMillis,
                 this::write);
     }
 
@@ -126,7 +127,14 @@ public final class StoreWriter {
 
     /** A database acknowledges the writes, so the disk takes them in fewer commits. */
     void commitLessOften() {
-        lingerMillis = BESIDE_DATABASE_LINGER_MILLIS;
+        lingerMillis = REPLICA_LINGER_MILLIS;
+    }
+
+    private long lingerMillis(WriteBatch batch) {
+        if (!batch.replaced.isEmpty()) {
+            return MERGE_LINGER_MILLIS;
+        }
+        return batch.hasOnlyChangesOf(MapsReplica.NAME) && deferred.isEmpty() ? REPLICA_LINGER_MILLIS : lingerMillis;
     }
 
     /** An entry has changed. */
@@ -211,7 +219,7 @@ public final class StoreWriter {
     private void write(WriteBatch batch) {
         // A batch that fails takes changes again, but its files may be written already.
         batch.replaced.clear();
-        if (!commits.isFailing()) {
+        if (!commits.isFailing() && !deferred.isEmpty()) {
             int caused = 2 * batch.changes().size() + (int) (batch.bytes() / BYTES_PER_DEFERRED);
             deferred.moveTo(batch, Math.max(caused, batch.isAwaited() ? DEFERRED_IF_AWAITED : DEFERRED_OTHERWISE));
         }

@@ -91,6 +91,10 @@ final class WriteBatch extends GroupCommit.Batch<WriteBatch> {
         return stateNames.contains(stateName);
     }
 
+    boolean hasOnlyChangesOf(String stateName) {
+        return stateNames.size() == 1 && hasChangeOf(stateName);
+    }
+
     boolean isEmpty() {
         return changes.isEmpty() && !isAwaited() && toSetAside.isEmpty();
     }

@@ -17,6 +17,7 @@ import io.barrel.p2p.internal.runtime.loop.CompletionBatcher;
 import io.barrel.p2p.internal.runtime.loop.LoopCallQueue;
 import io.barrel.p2p.internal.runtime.loop.ManualExecutor;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
+import io.barrel.p2p.internal.state.map.MapsReplica;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.store.StoreStatus;
@@ -252,11 +253,39 @@ class StoreWriterTests {
                 .withMessageContaining("its package is in sqlite-jdbc-");
     }
 
+    private void enqueueToMap(String key) {
+        NodeOutput.Persist change = keep(key, 1, "one");
+        writer.enqueue(new NodeOutput.Persist(MapsReplica.NAME, change.key(), change.entry()));
+    }
+
+    @Test
+    void replicaCommitsMapsLessOften() {
+        for (int i = 0; i < 100; i++) {
+            enqueueToMap("key-" + i);
+            advance(10);
+        }
+        assertThat(store.written).hasSize(5);
+        assertThat(store.entries()).isEqualTo(100);
+    }
+
+    @Test
+    void lingeringMapDelaysNeitherOtherStatesNorAReceipt() {
+        enqueueToMap("a");
+        writer.enqueue(keep("job", 1, "one"));
+        advance(GroupCommit.LINGER_MILLIS);
+        assertThat(store.entries()).isEqualTo(2);
+
+        enqueueToMap("b");
+        CompletableFuture<Long> onDisk = writer.stored(MapsReplica.NAME).thenApply(stored -> store.entries());
+        commit();
+        assertThat(onDisk).isCompletedWithValue(3L);
+    }
+
     @Test
     void besideADatabaseChangesLingerLongerUnlessTheyAreAwaited() {
         writer.commitLessOften();
         writer.enqueue(keep("a", 1, "one"));
-        advance(StoreWriter.BESIDE_DATABASE_LINGER_MILLIS - 1);
+        advance(StoreWriter.REPLICA_LINGER_MILLIS - 1);
         assertThat(store.written).isEmpty();
         advance(1);
         assertThat(store.written).hasSize(1);
