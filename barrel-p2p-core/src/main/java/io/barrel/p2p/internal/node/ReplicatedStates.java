@@ -408,10 +408,9 @@ final class ReplicatedStates {
         } else if (output instanceof StateOutput.ScheduleWakeUp wake) {
             context.effects.schedule(new NodeTimer.WakeState(name), wake.delayMillis());
         } else if (output instanceof StateOutput.Notify notify) {
-            StateInput notified = new StateInput.Notified(notify.notice());
-            states.keySet().stream()
-                    .filter(other -> !other.equals(name))
-                    .forEach(other -> enqueue(other, notified, context.now));
+            if (name.equals(ClaimReplica.NAME)) {
+                enqueue(ScheduleReplica.NAME, new StateInput.Notified(notify.notice()), context.now);
+            }
             context.effects.emit(notify);
         } else if (output instanceof StateOutput.SubmitCommand order) {
             enqueue(order.command(), context.now);

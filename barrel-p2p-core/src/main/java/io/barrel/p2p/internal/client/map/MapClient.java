@@ -178,9 +178,8 @@ final class MapClient<K, V> implements ReplicatedMap<K, V> {
     private MapChange put(SerializedEntry entry, long ttlMillis, boolean ephemeral) {
         SerializedKey key = entry.key();
         // A longer form may have a field that this program does not know, and be another key for its writer.
-        List<ByteString> replaced = otherForms(key).stream()
-                .filter(form -> form.size() <= key.form().size())
-                .toList();
+        List<ByteString> replaced = new ArrayList<>(otherForms(key));
+        replaced.removeIf(form -> form.size() > key.form().size());
         return new MapChange.Put(name, key.form(), entry.value(), ttlMillis, ephemeral, options.maxEntries(), replaced);
     }
 

@@ -353,10 +353,8 @@ final class Synchronizer implements SyncListener, Reconciler.Owner {
     void afterInput() {
         checkOverflow();
         // A contact that is known as a member is not dialled, and may just have joined a neighbour.
-        boolean searched = search.isOver() && neighbours.areSyncedSince(contactsTriedAt);
-        if ((state == CopyStatus.STALLED || (state.isFilling() && history.isStarted() && searched))
-                && !left
-                && areNeighboursExhausted()) {
+        boolean searched = state.isFilling() && search.isOver() && neighbours.areSyncedSince(contactsTriedAt);
+        if ((state == CopyStatus.STALLED || (searched && history.isStarted())) && !left && areNeighboursExhausted()) {
             if (history.lineage() == 0) {
                 neighbours.summaries().stream().filter(peer -> !peer.full()).forEach(history::inherit);
             }

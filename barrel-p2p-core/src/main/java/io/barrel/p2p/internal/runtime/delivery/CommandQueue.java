@@ -27,14 +27,11 @@ public final class CommandQueue {
     /** How many commands may be in flight. */
     static final int MAX_PENDING = 65_536;
 
-    /** Maximum batch size, after which the loop does other work. */
+    /**
+     * Maximum batch size, after which the loop does other work. It does not shrink while the loop is slow, as before JIT
+     * compilation: each batch is a broadcast, so the backlog would grow even faster.
+     */
     static final int MAX_BATCH = 16;
-
-    /** Minimum batch size: each batch is one broadcast. */
-    private static final int MIN_BATCH = 4;
-
-    /** If a batch takes longer, as before JIT compilation, the next is half as large. In microseconds. */
-    private static final long MAX_BATCH_MICROS = 1_000;
 
     private final NodeId self;
     private final LoopCallQueue requests;
@@ -46,15 +43,6 @@ public final class CommandQueue {
 
     /** Commands deferred because too many arrived at once. */
     private final Deque<Deferred> deferred = new ArrayDeque<>();
-
-    /** How many were applied individually since the last loop iteration in which none arrived. */
-    private int applied;
-
-    /** Whether a command has arrived in this loop iteration. */
-    private boolean arrived;
-
-    /** Size of the next batch of deferred commands. */
-    private int batchSize = MAX_BATCH;
 
     private record Deferred(StateCommand command, LoopCall<CommandResult> request) {}
 
@@ -90,42 +78,32 @@ public final class CommandQueue {
                         () -> new IllegalStateException(self + " stopped")));
     }
 
+    /** The commands of a burst are deferred. That is cheap, so other tasks in the same queue are not delayed. */
     private void begin(StateCommand command, LoopCall<CommandResult> request) {
-        arrived = true;
-        if (applied == 0) {
+        if (deferred.isEmpty()) {
+            if (limit.inFlight() + internalLimit.inFlight() <= MAX_BATCH) {
+                waiting.put(command, request);
+                machine.accept(new NodeInput.Execute(command));
+                return;
+            }
             loop.schedule(this::nextIteration, 0);
         }
-        if (applied < MAX_BATCH) {
-            applied++;
-            waiting.put(command, request);
-            machine.accept(new NodeInput.Execute(command));
-        } else {
-            deferred.add(new Deferred(command, request));
-        }
+        deferred.add(new Deferred(command, request));
     }
 
-    /**
-     * While commands keep arriving they are deferred. That is cheap, so other tasks in the same queue are not delayed.
-     */
     private void nextIteration() {
-        if (!arrived && deferred.isEmpty()) {
-            applied = 0;
-            return;
+        if (deferred.size() > MAX_BATCH) {
+            loop.schedule(this::nextIteration, 0);
         }
-        arrived = false;
-        loop.schedule(this::nextIteration, 0);
         if (!deferred.isEmpty()) {
-            long startMicros = loop.nowMicros();
             applyBatch();
-            boolean slow = loop.nowMicros() - startMicros > MAX_BATCH_MICROS;
-            batchSize = slow ? Math.max(MIN_BATCH, batchSize / 2) : Math.min(MAX_BATCH, batchSize + 1);
         }
     }
 
     /** Applies a batch of deferred commands, so that the other nodes get them in one broadcast. */
     private void applyBatch() {
         List<StateCommand> next = new ArrayList<>();
-        while (next.size() < batchSize && !deferred.isEmpty()) {
+        while (next.size() < MAX_BATCH && !deferred.isEmpty()) {
             Deferred first = deferred.remove();
             waiting.put(first.command(), first.request());
             next.add(first.command());

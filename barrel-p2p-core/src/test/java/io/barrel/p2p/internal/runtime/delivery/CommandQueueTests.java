@@ -67,24 +67,18 @@ class CommandQueueTests {
         loop.advance(0);
         threads.runAll();
 
-        assertThat(before).containsExactly(CommandQueue.MAX_BATCH);
+        assertThat(before).containsExactly(0);
         assertThat(submitted).isEqualTo(all);
-        assertThat(inputs).hasSize(CommandQueue.MAX_BATCH + 9).endsWith(CommandQueue.MAX_BATCH);
+        assertThat(inputs).hasSize(10).containsOnly(CommandQueue.MAX_BATCH);
         assertThat(results).allSatisfy(answer -> assertThat(answer).isCompletedWithValue(CommandResult.DONE));
     }
 
     @Test
-    void batchesShrinkWhileTheyAreSlow() {
+    void slowLoopDoesNotMultiplyTheBroadcasts() {
         slowness = 2;
         submitAll(many());
         loop.advance(1_000);
-        assertThat(inputs).containsSequence(16, 8, 4, 4);
-
-        inputs.clear();
-        slowness = 0;
-        submitAll(many());
-        loop.advance(0);
-        assertThat(inputs).containsSequence(4, 5, 6).contains(CommandQueue.MAX_BATCH);
+        assertThat(inputs).hasSize(10);
     }
 
     @Test
@@ -96,7 +90,7 @@ class CommandQueueTests {
 
         loop.advance(10_000);
 
-        assertThat(before).containsExactly(CommandQueue.MAX_BATCH);
+        assertThat(before).containsExactly(0);
         assertThat(submitted).hasSize(MANY);
     }
 
