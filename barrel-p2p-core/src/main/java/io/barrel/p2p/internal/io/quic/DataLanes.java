@@ -102,6 +102,7 @@ final class DataLanes {
                         stream.config().setAllowHalfClosure(false);
                         stream.writeAndFlush(StreamPreamble.of(stream, QuicConnection.DATA_TAG));
                         writer.attach(stream);
+                        connection.connections().afterRead().flush();
                     } else {
                         owner.broken("a data stream could not be opened: " + opened.cause());
                     }

@@ -197,6 +197,7 @@ final class KeepAlive {
 
     private void sendDatagram(int kind, long number) {
         channel.writeAndFlush(new LinkDatagram(kind, number, deliveredBytes).encode(channel.alloc()));
+        connection.connections().afterRead().flush();
     }
 
     /** Bytes of frames have arrived. */

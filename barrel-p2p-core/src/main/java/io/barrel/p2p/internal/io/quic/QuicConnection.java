@@ -330,6 +330,7 @@ final class QuicConnection extends ChannelInboundHandlerAdapter {
      * keep-alive first fires a timeout that is overdue, and the limit ends a close in which one still fires.
      */
     private void closeChannel(CloseReason closeReason) {
+        connections.afterRead().flush();
         if (dial != null && channel.isActive()) {
             channel.writeAndFlush(new LinkDatagram(LinkDatagram.KEEP_ALIVE, 0, 0).encode(channel.alloc()));
             PacketSizeLimiter.of(channel).stopAfter(MAX_CLOSING_DATAGRAMS);

@@ -129,6 +129,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
     @Override
     public void arrived(int bytes) {
         keepAlive.onBytesReceived(bytes);
+        connections.afterRead().onFrames();
     }
 
     /** Notifies the listener that the link is up. */
@@ -410,8 +411,7 @@ final class QuicLink implements Link, FrameReader.Receiver {
 
         @Override
         public void arrived(int bytes) {
-            keepAlive.onBytesReceived(bytes);
-            connections.afterRead().onData(bytes);
+            QuicLink.this.arrived(bytes);
         }
 
         @Override

@@ -59,13 +59,13 @@ final class QuicTransport implements TransportProvider.Bound {
         boundAddress = new PeerAddress(config.bindAddress(), udp.address().getPort());
         resolver = new HostResolver(UdpSocket.threadName(udp.address()) + "-resolver", names);
         sockets = new AddressSockets(udp, config.path().autoMigrate(), resolver::ofThisHost);
-        ReadCompleteExecutor afterRead = new ReadCompleteExecutor(task -> eventLoop.execute(LinkageGuard.task(task)));
-        socket = new SharedSocket(sockets, afterRead);
+        socket = new SharedSocket(sockets, loop);
         relayed = new RelayedPaths(eventLoop, this::relay, socket::inject);
         socket.divert(packet -> relayed.tryRelay(packet) || sockets.hasLostLocalAddress(packet.recipient()));
         tls = new TlsContexts(config.privateKey(), config.certificate());
         ConnectionDemux demux = new ConnectionDemux();
-        connections = new ConnectionRegistry(config, tls, eventLoop, loop, relayed::route, demux, sockets, afterRead);
+        connections = new ConnectionRegistry(
+                config, tls, eventLoop, loop, relayed::route, demux, sockets, socket.afterRead());
         dialler = new Dialler(connections, socket, relayed::address, resolver);
         Duration idle = config.link().channelIdleTimeout();
         RetryTokens tokens = new RetryTokens(

@@ -1,6 +1,6 @@
 package io.barrel.p2p.internal.io.quic;
 
-import io.barrel.p2p.internal.base.concurrent.SpinWait;
+import io.barrel.p2p.internal.io.link.Loop;
 import io.netty.channel.AbstractChannel;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
@@ -35,10 +35,6 @@ final class SharedSocket extends AbstractChannel {
     /** To the peer a packet that cannot be written is like any lost packet. */
     private static final ChannelFutureListener CHECKED = written -> LinkageGuard.check(written.cause());
 
-    /** How long an acknowledgement waits for a reply. It is short, because no packet is read meanwhile. */
-    private static final long ACK_DELAY_NANOS = 50_000;
-
-    private final SpinWait ackDelay = new SpinWait(ACK_DELAY_NANOS);
     private final ChannelConfig config = new DefaultChannelConfig(this);
     private final AddressSockets sockets;
     private final ReadCompleteExecutor afterRead;
@@ -48,10 +44,10 @@ final class SharedSocket extends AbstractChannel {
     private volatile long bytesReceived;
 
     /** A parent over bound sockets of the loop it will be registered with. */
-    SharedSocket(AddressSockets sockets, ReadCompleteExecutor afterRead) {
+    SharedSocket(AddressSockets sockets, Loop loop) {
         super(null);
         this.sockets = sockets;
-        this.afterRead = afterRead;
+        this.afterRead = new ReadCompleteExecutor(loop, pipeline()::fireChannelReadComplete);
         config.setWriteBufferWaterMark(new WriteBufferWaterMark(128 << 10, 256 << 10));
     }
 
@@ -75,20 +71,16 @@ final class SharedSocket extends AbstractChannel {
     /** A packet that did not come from a socket. On the loop, in a task of its own. */
     void inject(DatagramPacket packet) {
         read(packet);
-        readComplete();
+        afterRead.end();
     }
 
     private void read(DatagramPacket packet) {
-        afterRead.begin();
+        afterRead.begin(packet.content().readableBytes());
         pipeline().fireChannelRead(packet);
     }
 
-    private void readComplete() {
-        try {
-            afterRead.end();
-        } finally {
-            pipeline().fireChannelReadComplete();
-        }
+    ReadCompleteExecutor afterRead() {
+        return afterRead;
     }
 
     /** Where the socket that was bound first is. */
@@ -118,6 +110,7 @@ final class SharedSocket extends AbstractChannel {
         do {
             long bytes = 0;
             while (in.current() instanceof DatagramPacket packet) {
+                afterRead.onSent(packet.content().readableBytes());
                 // The codec of Netty 4.2 writes an empty packet to learn when a closed connection is flushed.
                 if (packet.content().isReadable() && !diverter.test(packet)) {
                     Channel next = sockets.socketFor(packet.recipient());
@@ -226,13 +219,7 @@ final class SharedSocket extends AbstractChannel {
 
         @Override
         public void channelReadComplete(ChannelHandlerContext ctx) {
-            if (afterRead.mayDelayAck() && ackDelay.until(SpinningSelectStrategy.pendingTasks(eventLoop()))) {
-                // Behind the task, which is likely to send the reply or the next request: one datagram then carries
-                // both.
-                eventLoop().execute(LinkageGuard.task(SharedSocket.this::readComplete));
-            } else {
-                readComplete();
-            }
+            afterRead.end();
         }
 
         @Override
