@@ -123,7 +123,7 @@ class ByzantineMemberTests {
     }
 
     private void broadcast(int id, String topic, ByteBuffer payload) {
-        GossipMessage.Push push = new GossipMessage.Push(new MessageId(id, id), topic, LIAR, 0, payload, Map.of());
+        GossipMessage.Push push = new GossipMessage.Push(new MessageId(id, id), topic, LIAR, 0, payload, Map.of(), 0);
         lies.send(victim.name, NodeFrames.encode(new GossipFrame(0, push)));
     }
 

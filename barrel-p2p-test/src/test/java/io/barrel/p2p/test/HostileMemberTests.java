@@ -180,9 +180,9 @@ class HostileMemberTests {
     @Test
     void broadcastInTheNameOfItsReceiverOrAnotherPublisherIsRefused() {
         GossipMessage forged = new GossipMessage.Push(
-                new MessageId(1, 2), "topic", BYSTANDER_NAME, 0, ByteBuffer.allocate(1), Map.of());
-        GossipMessage own =
-                new GossipMessage.Push(new MessageId(3, 4), "topic", VICTIM_NAME, 3, ByteBuffer.allocate(1), Map.of());
+                new MessageId(1, 2), "topic", BYSTANDER_NAME, 0, ByteBuffer.allocate(1), Map.of(), 0);
+        GossipMessage own = new GossipMessage.Push(
+                new MessageId(3, 4), "topic", VICTIM_NAME, 3, ByteBuffer.allocate(1), Map.of(), 0);
         receive(forged);
         receive(own);
         cluster.settle(Duration.ofSeconds(1));

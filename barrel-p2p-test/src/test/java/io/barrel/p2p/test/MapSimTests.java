@@ -110,7 +110,8 @@ class MapSimTests {
                 liar.node(),
                 0,
                 ByteBuffer.wrap("junk".getBytes(StandardCharsets.UTF_8)),
-                Map.of());
+                Map.of(),
+                0);
         cluster.protocols().inject(4, new NodeInput.Received(liar, new GossipFrame(0, junk)));
         assertThat(refused).isNotEmpty().allSatisfy(what -> {
             assertThat(what.refusal()).isEqualTo(Refusal.MALFORMED);

@@ -272,7 +272,8 @@ class ServiceSimTests {
                 from.node(),
                 0,
                 ReplicaCodec.encodeEntries(List.of(entry)),
-                Map.of());
+                Map.of(),
+                0);
         cluster.protocols().inject(to, new NodeInput.Received(from, new GossipFrame(0, push)));
     }
 }

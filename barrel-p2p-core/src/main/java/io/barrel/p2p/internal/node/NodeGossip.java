@@ -46,6 +46,7 @@ final class NodeGossip {
                 context.settings.gossip(),
                 context.ports.random(),
                 context.ports.links()::isCongested,
+                peer -> context.ports.links().isCapable(peer, Plumtree.CAPABILITY),
                 context.effects.nested(this::frame, timer -> timer, this::apply));
         this.origins =
                 new OriginValidator(self, gossip, context.settings.gossip().cacheAge(), context.effects::emit);

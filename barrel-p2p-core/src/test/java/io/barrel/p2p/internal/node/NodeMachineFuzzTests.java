@@ -255,7 +255,7 @@ class NodeMachineFuzzTests implements TestNodes.TestLinks {
         };
         String topic = random.nextInt(8) == 0 ? "t" : random.any(REPLICAS);
         return new GossipMessage.Push(
-                new MessageId(1, random.nextInt()), topic, origin, random.nextInt(4), payload, Map.of());
+                new MessageId(1, random.nextInt()), topic, origin, random.nextInt(4), payload, Map.of(), 0);
     }
 
     /** Like an entry of the roster, of the services or of the map: a key of theirs, and a version as long as theirs. */

@@ -32,7 +32,12 @@ class OriginValidatorTests {
     private final List<ProtocolOutput> gossiped = new ArrayList<>();
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Plumtree gossip = new Plumtree(
-            SELF, GossipConfig.DEFAULT, new SplittableRandom(1), node -> false, new RecordingEffects<>(gossiped::add));
+            SELF,
+            GossipConfig.DEFAULT,
+            new SplittableRandom(1),
+            node -> false,
+            peer -> true,
+            new RecordingEffects<>(gossiped::add));
     private final OriginValidator origins = new OriginValidator(SELF, gossip, KEPT, outputs::add);
 
     private void receive(NodeId from, NodeId origin, int round, long now) {
@@ -40,7 +45,7 @@ class OriginValidatorTests {
     }
 
     private static GossipMessage.Push push(NodeId origin, int round) {
-        return new GossipMessage.Push(new MessageId(1, 2), "news", origin, round, ByteBuffer.allocate(1), Map.of());
+        return new GossipMessage.Push(new MessageId(1, 2), "news", origin, round, ByteBuffer.allocate(1), Map.of(), 0);
     }
 
     private List<Refusal> refusals() {
@@ -126,7 +131,7 @@ class OriginValidatorTests {
 
         origins.receive(
                 PEER,
-                new GossipMessage.Push(id, "news", SELF, 1, ByteBuffer.allocate(1), Map.of()),
+                new GossipMessage.Push(id, "news", SELF, 1, ByteBuffer.allocate(1), Map.of(), 0),
                 BEGIN + 2 * KEPT.toMillis());
 
         assertThat(outputs).isEmpty();

@@ -36,7 +36,7 @@ public class GossipCodecBenchmark {
 
     private final GossipFrame broadcast = new GossipFrame(
             0x1122_3344_5566_7788L,
-            new Push(id(1), "orders", NodeId.of("orders@host-1"), 3, ByteBuffer.allocate(PAYLOAD), Map.of()));
+            new Push(id(1), "orders", NodeId.of("orders@host-1"), 3, ByteBuffer.allocate(PAYLOAD), Map.of(), 0));
     private final GossipFrame announcements = new GossipFrame(
             0x1122_3344_5566_7788L,
             new IHave(IntStream.range(0, ANNOUNCEMENTS)

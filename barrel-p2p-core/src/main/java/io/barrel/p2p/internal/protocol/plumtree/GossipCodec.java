@@ -60,6 +60,7 @@ public final class GossipCodec {
                     .setTopic(push.topic())
                     .setOrigin(push.origin().value())
                     .setRound(push.round())
+                    .setMesh(push.mesh())
                     .putAllContext(push.context()));
         } else if (message instanceof IHave have) {
             GossipProto.IHave.Builder announcements = GossipProto.IHave.newBuilder();
@@ -140,7 +141,8 @@ public final class GossipCodec {
                 NodeId.of(push.getOrigin()),
                 round(push.getRound()),
                 payload,
-                push.getContextMap());
+                push.getContextMap(),
+                push.getMesh());
     }
 
     private static List<Announcement> announcements(GossipProto.IHave from) {

@@ -11,8 +11,15 @@ public sealed interface GossipMessage {
     /** Max broadcasts that one message names. */
     int MAX_IDS = 256;
 
-    /** A broadcast in full (GOSSIP in the paper). */
-    record Push(MessageId id, String topic, NodeId origin, int round, ByteBuffer payload, Map<String, String> context)
+    /** A broadcast in full (GOSSIP in the paper). {@code mesh} is 0, or the digest of a {@link FullMesh}. */
+    record Push(
+            MessageId id,
+            String topic,
+            NodeId origin,
+            int round,
+            ByteBuffer payload,
+            Map<String, String> context,
+            long mesh)
             implements GossipMessage {
 
         /** Copies the context. */
@@ -22,7 +29,7 @@ public sealed interface GossipMessage {
 
         /** A copy that has made that many hops. */
         Push after(int hops) {
-            return new Push(id, topic, origin, hops, payload, context);
+            return new Push(id, topic, origin, hops, payload, context, mesh);
         }
     }
 

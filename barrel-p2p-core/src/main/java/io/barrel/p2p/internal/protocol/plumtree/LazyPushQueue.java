@@ -15,7 +15,7 @@ final class LazyPushQueue {
     private final long delayMillis;
     private final Effects<GossipMessage, GossipTimer, GossipOutput> effects;
     private final Map<NodeId, Map<MessageId, Announcement>> queued = new LinkedHashMap<>();
-    private boolean scheduled;
+    private long scheduledMillis = Long.MAX_VALUE;
 
     LazyPushQueue(long delayMillis, Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.delayMillis = delayMillis;
@@ -23,14 +23,18 @@ final class LazyPushQueue {
     }
 
     void add(NodeId peer, Announcement announcement) {
+        add(peer, announcement, delayMillis);
+    }
+
+    void add(NodeId peer, Announcement announcement, long maxDelayMillis) {
         Map<MessageId, Announcement> toPeer = queued.computeIfAbsent(peer, key -> new LinkedHashMap<>());
         toPeer.put(announcement.id(), announcement);
         if (toPeer.size() >= GossipMessage.MAX_IDS) {
             queued.remove(peer);
             send(peer, toPeer);
-        } else if (!scheduled) {
-            scheduled = true;
-            effects.schedule(new GossipTimer.Flush(), delayMillis);
+        } else if (maxDelayMillis < scheduledMillis) {
+            scheduledMillis = maxDelayMillis;
+            effects.schedule(new GossipTimer.Flush(), maxDelayMillis);
         }
     }
 
@@ -48,7 +52,7 @@ final class LazyPushQueue {
 
     /** The timer fired: sends everything. */
     void flush() {
-        scheduled = false;
+        scheduledMillis = Long.MAX_VALUE;
         queued.forEach((peer, toPeer) -> {
             if (!toPeer.isEmpty()) {
                 send(peer, toPeer);

@@ -34,6 +34,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Plumtree {
 
+    /** The capability of a node that knows broadcasts to a {@link FullMesh}. Others would prune their tree apart. */
+    public static final String CAPABILITY = "mesh";
+
+    /** How long their announcements wait, in milliseconds: they are needed only if the origin or its link fails. */
+    static final long MESH_ANNOUNCE_MILLIS = 250;
+
     /** The broadcasts of the last so many milliseconds are announced again over a new edge or a replaced link. */
     static final long REANNOUNCE_MILLIS = 10_000;
 
@@ -57,6 +63,7 @@ public final class Plumtree {
     private final MissingMessages missing;
     private final LazyPushQueue announcements;
     private final Map<NodeId, Long> memberSince = new HashMap<>();
+    private final FullMesh mesh;
     private boolean sweeping;
     private long duplicates;
     private long leftAt = Long.MIN_VALUE;
@@ -70,6 +77,7 @@ public final class Plumtree {
      * @param random makes message ids; it must not be predictable, because a node that knows an id in advance could use it
      *     first
      * @param congested whether so much waits for a peer that it is sent ids instead of broadcasts
+     * @param capable whether a peer has the {@link #CAPABILITY}
      * @param effects through which it acts
      */
     public Plumtree(
@@ -77,12 +85,14 @@ public final class Plumtree {
             GossipConfig config,
             RandomGenerator random,
             Predicate<NodeId> congested,
+            Predicate<NodeId> capable,
             Effects<GossipMessage, GossipTimer, GossipOutput> effects) {
         this.self = self;
         this.config = config;
         this.random = random;
         this.congested = congested;
         this.effects = effects;
+        this.mesh = new FullMesh(self, memberSince.keySet(), tree.peers(), capable);
         this.seen = new SeenIds(config.cacheAge().toMillis());
         this.cache = new MessageCache(config.cacheAge().toMillis(), config.cacheBytes());
         this.missing = new MissingMessages(config.cacheBytes(), effects);
@@ -112,21 +122,26 @@ public final class Plumtree {
         } else if (input instanceof GossipInput.Echo echo) {
             onEcho(echo.id(), now);
         } else if (input instanceof GossipInput.NeighborUp up) {
+            mesh.invalidate();
             left = false;
             if (tree.add(up.peer())) {
                 reannounce(up.peer(), now);
             }
         } else if (input instanceof GossipInput.NeighborDown down) {
+            mesh.invalidate();
             tree.remove(down.peer());
             announcements.removePeer(down.peer());
             missing.removePeer(down.peer());
         } else if (input instanceof GossipInput.LinkReplaced replaced) {
+            mesh.invalidate();
             if (tree.contains(replaced.peer())) {
                 reannounce(replaced.peer(), now);
             }
         } else if (input instanceof GossipInput.MemberUp up) {
+            mesh.invalidate();
             memberSince.put(up.node(), now);
         } else if (input instanceof GossipInput.MemberDown down) {
+            mesh.invalidate();
             memberSince.remove(down.node());
         } else if (input instanceof GossipInput.TimerFired fired) {
             onTimer(fired.timer(), now);
@@ -150,14 +165,17 @@ public final class Plumtree {
     }
 
     private void publish(GossipInput.Publish publish, long now) {
-        if (!tree.hasEager()) {
+        long digest = left ? 0 : mesh.digestToPublish();
+        if (digest == 0 && !tree.hasEager()) {
             // This node has no eager edge left: without this, every neighbour would have to ask for the broadcast,
             // half a second later.
             tree.makeAllEager();
         }
-        pruneArbiter.mayPrune(self, now);
+        if (digest == 0) {
+            pruneArbiter.mayPrune(self, now);
+        }
         MessageId id = new MessageId(random.nextLong(), random.nextLong());
-        Push push = new Push(id, publish.topic(), self, 0, publish.payload(), publish.context());
+        Push push = new Push(id, publish.topic(), self, 0, publish.payload(), publish.context(), digest);
         deliverAndForward(push, null, now);
         if (left && !push.topic().startsWith(Gossip.RESERVED_PREFIX)) {
             forward(List.of(push));
@@ -172,7 +190,7 @@ public final class Plumtree {
 
     private void onPush(NodeId from, Push push, long now) {
         announcements.drop(from, push.id());
-        boolean mayPrune = pruneArbiter.mayPrune(push.origin(), now);
+        boolean mayPrune = push.mesh() == 0 && pruneArbiter.mayPrune(push.origin(), now);
         if (seen.contains(push.id())) {
             duplicates++;
             if (mayPrune && tree.contains(from)) {
@@ -181,7 +199,7 @@ public final class Plumtree {
             }
             return;
         }
-        if (tree.contains(from)) {
+        if (push.mesh() == 0 && tree.contains(from)) {
             updateTree(from, push, mayPrune);
         }
         // Bounded, because neighbours would refuse a broadcast with a greater round, even if another node made it up.
@@ -210,11 +228,12 @@ public final class Plumtree {
     /** Delivers a new broadcast and passes it on. Its round is the number of hops to this node. */
     private void deliverAndForward(Push push, @Nullable NodeId from, long now) {
         seen.add(push.id(), now);
-        cache.add(push, from, now, from == null && !tree.hasEager());
+        cache.add(push, from, now, from == null && tree.peers().isEmpty());
         effects.emit(new GossipOutput.Deliver(
                 push.id(), new Broadcast(push.topic(), push.origin(), push.payload(), push.context())));
         // This node would be gone before a congested neighbour asks for the news of its leave.
         boolean urgent = now == leftAt && from == null && push.topic().startsWith(Gossip.RESERVED_PREFIX);
+        boolean covered = mesh.isCoveredBy(push.mesh());
         boolean pushed = false;
         for (NodeId peer : tree.peers()) {
             if (peer.equals(from) || missing.isAnnouncedBy(push.id(), peer)) {
@@ -222,7 +241,9 @@ public final class Plumtree {
                 // just now.
                 continue;
             }
-            if (tree.isEager(peer) && (urgent || !congested.test(peer))) {
+            if (covered && from != null) {
+                announcements.add(peer, new Announcement(push.id(), push.round()), MESH_ANNOUNCE_MILLIS);
+            } else if ((covered || tree.isEager(peer)) && (urgent || !congested.test(peer))) {
                 effects.send(peer, push);
                 pushed = true;
             } else {
@@ -325,6 +346,7 @@ public final class Plumtree {
 
     private void handOver(NodeId peer, String topic, boolean local, long now) {
         tree.add(peer);
+        mesh.invalidate();
         tree.makeEager(peer);
         for (Push push : cache.newest(GossipMessage.MAX_IDS, now - HANDED_OVER_MILLIS, Long.MAX_VALUE)) {
             if (push.topic().equals(topic)

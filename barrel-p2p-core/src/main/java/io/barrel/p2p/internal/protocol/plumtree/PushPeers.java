@@ -4,6 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The eager and lazy push peers of Plumtree. Eager edges form the broadcast tree; lazy ones repair it. */
@@ -64,7 +65,7 @@ final class PushPeers {
     }
 
     /** All neighbours, those known for longest first; not to be changed while iterating. */
-    Iterable<NodeId> peers() {
+    Set<NodeId> peers() {
         return eager.keySet();
     }
 

@@ -23,6 +23,7 @@ import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.internal.io.storage.EntryStore;
 import io.barrel.p2p.internal.node.NodeSettings;
 import io.barrel.p2p.internal.protocol.handshake.HandshakeFactory;
+import io.barrel.p2p.internal.protocol.plumtree.Plumtree;
 import io.barrel.p2p.internal.protocol.replica.SharedStoreConfig;
 import io.barrel.p2p.internal.protocol.rpc.Exchange;
 import io.barrel.p2p.internal.runtime.access.RevocationFile;
@@ -213,7 +214,7 @@ public final class NodeContext {
         return new Session(
                 Session.PROTOCOL_VERSION,
                 Session.PROTOCOL_VERSION,
-                List.of(ClaimReplica.CAPABILITY, Link.MIGRATION, Exchange.CAPABILITY),
+                List.of(ClaimReplica.CAPABILITY, Link.MIGRATION, Exchange.CAPABILITY, Plumtree.CAPABILITY),
                 address.self().address(),
                 incarnation.get(),
                 0,

@@ -223,7 +223,7 @@ class MemberAttackTests {
     }
 
     private static GossipMessage push(String topic, NodeId origin, int round, ByteBuffer payload) {
-        return new GossipMessage.Push(new MessageId(ids, ++ids), topic, origin, round, payload, Map.of());
+        return new GossipMessage.Push(new MessageId(ids, ++ids), topic, origin, round, payload, Map.of(), 0);
     }
 
     private void sendGossip(GossipMessage message) {

@@ -48,7 +48,8 @@ class GossipCodecTests {
                         LONGEST_NODE,
                         GossipCodec.MAX_ROUND,
                         bytes("p"),
-                        Map.of()),
+                        Map.of(),
+                        -1),
                 push(Map.of("traceparent", "00-1-2-01", "ü", "")),
                 new IHave(List.of()),
                 ihave(announcement(1, 0), new Announcement(GREATEST_ID, GossipCodec.MAX_ROUND)),
@@ -58,11 +59,11 @@ class GossipCodecTests {
     }
 
     private static Push push(String topic, int round, ByteBuffer payload) {
-        return new Push(id(1), topic, node("origin"), round, payload, Map.of());
+        return new Push(id(1), topic, node("origin"), round, payload, Map.of(), 0);
     }
 
     private static Push push(Map<String, String> context) {
-        return new Push(id(1), "t", node("origin"), 0, ByteBuffer.allocate(1), context);
+        return new Push(id(1), "t", node("origin"), 0, ByteBuffer.allocate(1), context, 0);
     }
 
     private static Map<String, String> context(int pairs, int bytes) {
@@ -101,7 +102,8 @@ class GossipCodecTests {
                 LONGEST_NODE,
                 GossipCodec.MAX_ROUND,
                 ByteBuffer.allocate(GossipCodec.MAX_PAYLOAD),
-                context(Bounds.MAX_PAIRS, Bounds.MAX_CONTEXT));
+                context(Bounds.MAX_PAIRS, Bounds.MAX_CONTEXT),
+                -1);
         comesBack(push);
         assertThat(GossipCodec.encode(new GossipFrame(-1, push)).remaining())
                 .isLessThanOrEqualTo(Limits.MAX_FRAME_PAYLOAD);

@@ -33,7 +33,12 @@ public final class PlumtreeFixture {
 
     PlumtreeFixture(GossipConfig config) {
         plumtree = new Plumtree(
-                SELF, config, new SplittableRandom(7), congested::contains, new RecordingEffects<>(this::on));
+                SELF,
+                config,
+                new SplittableRandom(7),
+                congested::contains,
+                peer -> !peer.name().equals("old"),
+                new RecordingEffects<>(this::on));
     }
 
     /** A machine with these neighbours; the outputs of getting them are forgotten. */
@@ -62,7 +67,7 @@ public final class PlumtreeFixture {
     }
 
     static Push push(long number, int round) {
-        return new Push(id(number), "topic", node("origin"), round, bytes("payload " + number), Map.of());
+        return new Push(id(number), "topic", node("origin"), round, bytes("payload " + number), Map.of(), 0);
     }
 
     static IHave ihave(Announcement... announcements) {

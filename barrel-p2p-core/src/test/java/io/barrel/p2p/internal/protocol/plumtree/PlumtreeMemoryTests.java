@@ -168,7 +168,7 @@ class PlumtreeMemoryTests {
     }
 
     private static Push payload(long number, int size) {
-        return new Push(id(number), "topic", PlumtreeFixture.node("origin"), 0, ByteBuffer.allocate(size), Map.of());
+        return new Push(id(number), "topic", PlumtreeFixture.node("origin"), 0, ByteBuffer.allocate(size), Map.of(), 0);
     }
 
     @Test

@@ -67,6 +67,7 @@ final class PlumtreeNet {
                     GossipConfig.DEFAULT,
                     random.split(),
                     peer -> random.nextDouble() < congestion,
+                    peer -> true,
                     new RecordingEffects<>(this::on));
         }
 
@@ -103,6 +104,15 @@ final class PlumtreeNet {
             connect(any(nodes), any(nodes));
         }
         edges.forEach(this::raise);
+    }
+
+    /** Each machine learns of the others as members, but of some not at all. */
+    void introduce(double share) {
+        for (Node node : nodes) {
+            nodes.stream()
+                    .filter(other -> other != node && random.nextDouble() < share)
+                    .forEach(other -> node.plumtree.handle(new GossipInput.MemberUp(other.id), now));
+        }
     }
 
     private void connect(Node a, Node b) {

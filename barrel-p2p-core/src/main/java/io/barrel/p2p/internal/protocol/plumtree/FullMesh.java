@@ -1,0 +1,59 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import com.dynatrace.hash4j.hashing.Hashing;
+import io.barrel.p2p.wire.NodeId;
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Recognizes a cluster in which all members are neighbours of an origin. It then sends a broadcast to each itself, in
+ * one hop, with a digest of their names. A node that knows the same members need not relay it.
+ */
+final class FullMesh {
+
+    private final NodeId self;
+    private final Set<NodeId> members;
+    private final Set<NodeId> neighbours;
+    private final Predicate<NodeId> capable;
+    private long digest;
+    private boolean complete;
+
+    /** The sets are live views, whose changes are reported to {@link #invalidate}. */
+    FullMesh(NodeId self, Set<NodeId> members, Set<NodeId> neighbours, Predicate<NodeId> capable) {
+        this.self = self;
+        this.members = members;
+        this.neighbours = neighbours;
+        this.capable = capable;
+    }
+
+    void invalidate() {
+        digest = 0;
+    }
+
+    /** The digest for a broadcast of this node; 0 if it takes the tree. */
+    long digestToPublish() {
+        return members.size() == neighbours.size() && digest() != 0 && complete ? digest : 0;
+    }
+
+    /** Whether the origin of a broadcast with that digest has sent it to all nodes that this one knows. */
+    boolean isCoveredBy(long other) {
+        return other != 0 && other == digest();
+    }
+
+    private long digest() {
+        if (digest == 0) {
+            Set<NodeId> known = new HashSet<>(members);
+            known.addAll(neighbours);
+            known.add(self);
+            for (NodeId node : known) {
+                digest += Hashing.xxh3_64().hashBytesToLong(node.value().getBytes(StandardCharsets.US_ASCII));
+            }
+            complete = members.size() > 1
+                    && members.equals(neighbours)
+                    && neighbours.stream().allMatch(capable);
+        }
+        return digest;
+    }
+}

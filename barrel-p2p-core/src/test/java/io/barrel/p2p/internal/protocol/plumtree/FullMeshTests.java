@@ -1,0 +1,104 @@
+package io.barrel.p2p.internal.protocol.plumtree;
+
+import static io.barrel.p2p.internal.protocol.plumtree.PlumtreeFixture.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barrel.p2p.gossip.GossipConfig;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Prune;
+import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Push;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FullMeshTests {
+
+    private static PlumtreeFixture meshOf(String... others) {
+        PlumtreeFixture machine = PlumtreeFixture.with(others);
+        Stream.of(others).forEach(name -> machine.handle(new GossipInput.MemberUp(node(name))));
+        return machine;
+    }
+
+    /** The same three nodes have the same digest, whichever publishes. */
+    private static Push fromOriginToSelfAndB() {
+        long digest =
+                meshOf("origin", "b").publish("x").sent("b", Push.class).get(0).mesh();
+        return new Push(
+                PlumtreeFixture.id(0), "topic", node("origin"), 0, PlumtreeFixture.bytes("x"), Map.of(), digest);
+    }
+
+    @Test
+    void originSendsOverLazyEdgesToo() {
+        PlumtreeFixture machine = meshOf("a", "b").receive("b", new Prune());
+        assertThat(machine.publish("x").receivers(Push.class)).containsExactly("a", "b");
+        assertThat(machine.lazy()).containsExactly("b");
+    }
+
+    @Test
+    void treeIsUsedWhileAMemberIsNoNeighbour() {
+        PlumtreeFixture machine = meshOf("a", "b").receive("b", new Prune()).publish("x");
+        machine.handle(new GossipInput.MemberUp(node("c")));
+        assertThat(machine.publish("y").receivers(Push.class)).containsExactly("a");
+        machine.handle(new GossipInput.MemberDown(node("c")));
+        assertThat(machine.publish("z").receivers(Push.class)).containsExactly("a", "b");
+    }
+
+    @Test
+    void treeIsUsedWithANodeOfAnEarlierRelease() {
+        assertThat(meshOf("a", "old").publish("x").sent("a", Push.class))
+                .extracting(Push::mesh)
+                .containsExactly(0L);
+    }
+
+    @Test
+    void receiverOnlyAnnouncesItInCaseTheOriginFails() {
+        Push push = fromOriginToSelfAndB();
+        PlumtreeFixture machine = meshOf("origin", "b").receive("origin", push);
+        assertThat(machine.delivered()).containsExactly("x");
+        assertThat(machine.sent()).isEmpty();
+        assertThat(machine.advance(Plumtree.MESH_ANNOUNCE_MILLIS - 1).sent()).isEmpty();
+        assertThat(machine.advance(1).announced("b")).hasSize(1);
+        assertThat(machine.receive("b", new Graft(List.of(push.id()))).receivers(Push.class))
+                .containsExactly("b");
+    }
+
+    @Test
+    void otherAnnouncementsDoNotWaitAsLong() {
+        PlumtreeFixture machine = meshOf("origin", "b").receive("b", new Prune());
+        machine.receive("origin", fromOriginToSelfAndB()).receive("origin", PlumtreeFixture.push(1, 0));
+        assertThat(machine.advance(GossipConfig.DEFAULT.announceDelay().toMillis())
+                        .announced("b"))
+                .hasSize(2);
+    }
+
+    @Test
+    void newcomerThatTheOriginDoesNotKnowGetsItAtOnce() {
+        PlumtreeFixture machine = meshOf("origin", "b").publish("earlier").up("newcomer");
+        machine.receive("origin", fromOriginToSelfAndB());
+        assertThat(machine.receivers(Push.class)).contains("newcomer");
+    }
+
+    @Test
+    void copiesLeaveTheTreeAsItIs() {
+        Push push = fromOriginToSelfAndB();
+        PlumtreeFixture machine = meshOf("origin", "b").receive("origin", new Prune());
+        assertThat(machine.receive("origin", push).receive("b", push.after(1)).sent())
+                .isEmpty();
+        assertThat(machine.eager()).containsExactly("b");
+    }
+
+    @Test
+    void eachBroadcastArrivesOnceWhileLinksFailAndViewsDiffer() {
+        for (int seed = 0; seed < 300; seed++) {
+            PlumtreeNet net = new PlumtreeNet(3 + seed % 3, seed);
+            net.introduce(seed % 2 == 0 ? 1 : 0.7);
+            net.deliverAtOnce();
+            net.storm(200, 20);
+            assertThat(net.delivered())
+                    .as("seed %d", seed)
+                    .allSatisfy(
+                            counts -> assertThat(counts.values()).hasSize(20).containsOnly(1));
+        }
+    }
+}
