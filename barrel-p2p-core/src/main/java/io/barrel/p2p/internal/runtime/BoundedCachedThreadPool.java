@@ -1,7 +1,6 @@
 package io.barrel.p2p.internal.runtime;
 
 import io.barrel.p2p.internal.base.concurrent.JoiningThreadPool;
-import io.barrel.p2p.internal.base.concurrent.SpinWait;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,8 +11,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,19 +25,11 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
     private final int maxThreads;
     private final int capacity;
     private final ExecutorService threads;
-    private final Consumer<BooleanSupplier> spin;
-    private final BooleanSupplier hasHandoff = this::hasHandoff;
 
-    /** Also the lock for the fields below. */
+    /** Also the lock for {@link #running}. */
     private final Deque<Runnable> queue = new ArrayDeque<>();
 
     private int running;
-
-    /** Whether a thread without a task spins for the next one. It counts as running. */
-    private boolean spinning;
-
-    /** The task for that thread, which reads it without the lock. */
-    private volatile @Nullable Runnable handoff;
 
     /**
      * A pool without threads.
@@ -49,12 +38,6 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
      * @param capacity how many more may wait
      */
     BoundedCachedThreadPool(int maxThreads, int capacity, ThreadFactory factory) {
-        this(maxThreads, capacity, factory, new SpinWait(SpinWait.MAX_NANOS)::until);
-    }
-
-    /** The same with another way to spin, which may return before its condition holds. */
-    BoundedCachedThreadPool(int maxThreads, int capacity, ThreadFactory factory, Consumer<BooleanSupplier> spin) {
-        this.spin = spin;
         this.maxThreads = maxThreads;
         this.capacity = capacity;
         this.threads = new JoiningThreadPool(
@@ -67,10 +50,6 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
             if (isShutdown() || queue.size() == capacity) {
                 throw new RejectedExecutionException(
                         isShutdown() ? "the threads have ended" : capacity + " tasks are already queued");
-            }
-            if (spinning && handoff == null) {
-                handoff = task;
-                return;
             }
             if (running == maxThreads) {
                 queue.add(task);
@@ -103,33 +82,15 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
         }
     }
 
+    /** The first task of the queue; without one, this thread no longer runs. */
     private @Nullable Runnable next() {
         synchronized (queue) {
-            if (spinning || !queue.isEmpty()) {
-                return take(null);
-            }
-            spinning = true;
+            // The interrupt was meant for the previous task. After shutdownNow, no task follows.
+            Thread.interrupted();
+            Runnable next = queue.poll();
+            running -= next == null ? 1 : 0;
+            return next;
         }
-        spin.accept(hasHandoff);
-        synchronized (queue) {
-            Runnable task = handoff;
-            handoff = null;
-            spinning = false;
-            return take(task);
-        }
-    }
-
-    private boolean hasHandoff() {
-        return handoff != null;
-    }
-
-    /** That task, or else the first of the queue; without one, this thread no longer runs. Needs the lock. */
-    private @Nullable Runnable take(@Nullable Runnable task) {
-        // The interrupt was meant for the previous task. After shutdownNow, no task follows.
-        Thread.interrupted();
-        Runnable next = task == null ? queue.poll() : task;
-        running -= next == null ? 1 : 0;
-        return next;
     }
 
     @Override
@@ -140,10 +101,6 @@ final class BoundedCachedThreadPool extends AbstractExecutorService {
     @Override
     public List<Runnable> shutdownNow() {
         synchronized (queue) {
-            if (handoff != null) {
-                queue.addFirst(handoff);
-                handoff = null;
-            }
             List<Runnable> pending = List.copyOf(queue);
             queue.clear();
             threads.shutdownNow();

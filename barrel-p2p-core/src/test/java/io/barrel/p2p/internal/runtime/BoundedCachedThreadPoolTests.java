@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -114,41 +113,9 @@ class BoundedCachedThreadPoolTests {
         assertThat(ran).containsExactly("interrupted", "interrupted");
     }
 
-    /** A pool whose only thread spins, and gives up without a last look when it gets a permit. */
-    private static ExecutorService spinningPool(Semaphore giveUp) {
-        ExecutorService spinning =
-                new BoundedCachedThreadPool(1, 2, Thread::new, condition -> giveUp.acquireUninterruptibly());
-        spinning.execute(() -> {});
-        await().until(giveUp::hasQueuedThreads);
-        return spinning;
-    }
-
-    @Test
-    void tasksThatComeAsASpinEndsRunInOrder() throws InterruptedException {
-        Semaphore giveUp = new Semaphore(0);
-        ExecutorService spinning = spinningPool(giveUp);
-        List.of("a", "b", "c").forEach(name -> spinning.execute(() -> ran.add(name)));
-        spinning.shutdown();
-        giveUp.release(2);
-        assertThat(spinning.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(ran).containsExactly("a", "b", "c");
-    }
-
-    @Test
-    void shutdownNowReturnsTheTaskOfASpinningThread() throws InterruptedException {
-        Semaphore giveUp = new Semaphore(0);
-        ExecutorService spinning = spinningPool(giveUp);
-        Runnable task = () -> ran.add("a");
-        spinning.execute(task);
-        assertThat(spinning.shutdownNow()).containsExactly(task);
-        giveUp.release(2);
-        assertThat(spinning.awaitTermination(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(ran).isEmpty();
-    }
-
     /** No later task could make up for a lost wake-up. */
     @Test
-    void noTaskIsLostBetweenSpinningAndParking() throws InterruptedException {
+    void noTaskIsLostWhileAThreadBecomesIdle() throws InterruptedException {
         Semaphore done = new Semaphore(0);
         for (int i = 0; i < 3_000; i++) {
             pool.execute(done::release);

@@ -20,8 +20,6 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
     private static final AtomicReferenceFieldUpdater<HandoffFuture, @Nullable Object> WAITER =
             AtomicReferenceFieldUpdater.newUpdater(HandoffFuture.class, Object.class, "waiter");
 
-    private static final SpinWait SPIN = new SpinWait(SpinWait.MAX_NANOS);
-
     private final int internalStages;
 
     /** The waiting thread, then the completion handed to it; null if none waits. */
@@ -119,9 +117,6 @@ public class HandoffFuture<T> extends CompletableFuture<T> {
             });
         }
         long startNanos = System.nanoTime();
-        if (nanos > SpinWait.MAX_NANOS) {
-            SPIN.until(() -> waiter != self || isDone());
-        }
         while (waiter == self && !isDone() && !self.isInterrupted()) {
             long remaining = nanos - (System.nanoTime() - startNanos);
             if (remaining <= 0) {

@@ -33,15 +33,11 @@ enum SocketKind {
     EPOLL {
         @Override
         EventLoopGroup loop(ThreadFactory threads) {
-            SpinningSelectStrategy strategy = new SpinningSelectStrategy();
-            EventLoopGroup group;
             try {
-                group = new SingleThreadIoEventLoop(null, threads, EpollIoHandler.newFactory(0, () -> strategy));
+                return new SingleThreadIoEventLoop(null, threads, EpollIoHandler.newFactory());
             } catch (NoClassDefFoundError netty41) {
-                group = new EpollEventLoopGroup(1, threads, () -> strategy);
+                return new EpollEventLoopGroup(1, threads);
             }
-            strategy.attach(group.next());
-            return group;
         }
 
         @Override
