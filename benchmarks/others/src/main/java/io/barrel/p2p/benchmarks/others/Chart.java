@@ -36,21 +36,21 @@ final class Chart {
     private Chart() {}
 
     /** Draws the values of all rounds, by figure and system. */
-    static String of(Map<Figure, Map<Contender, List<Double>>> values) {
+    static String of(Map<Figure, Map<String, List<Double>>> values) {
         Chart chart = new Chart();
         int systems = values.values().stream().mapToInt(Map::size).max().orElse(0);
         int height = (systems + 2) * LINE;
         int rows = (values.size() + COLUMNS - 1) / COLUMNS;
         chart.svg.append(HEAD.formatted(COLUMNS * WIDTH, rows * height));
         int place = 0;
-        for (Map.Entry<Figure, Map<Contender, List<Double>>> group : values.entrySet()) {
+        for (Map.Entry<Figure, Map<String, List<Double>>> group : values.entrySet()) {
             chart.group(place % COLUMNS * WIDTH, place / COLUMNS * height, group.getKey(), group.getValue());
             place++;
         }
         return chart.svg.append("</svg>\n").toString();
     }
 
-    private void group(int x, int y, Figure figure, Map<Contender, List<Double>> systems) {
+    private void group(int x, int y, Figure figure, Map<String, List<Double>> systems) {
         String better = figure.unit().endsWith("/s") ? "more" : "less";
         text("figure", x, y, figure.what() + ": " + figure.unit() + ", " + better + " is better");
         double greatest =
@@ -59,20 +59,20 @@ final class Chart {
                 systems.values().stream().mapToDouble(Comparison::median).max().orElseThrow();
         double scale = BARS / Math.min(greatest, REACH * longest);
         int top = y;
-        for (Map.Entry<Contender, List<Double>> system : systems.entrySet()) {
+        for (Map.Entry<String, List<Double>> system : systems.entrySet()) {
             top += LINE;
             bar(x + LABELS, top, system.getKey(), system.getValue(), scale);
         }
     }
 
-    private void bar(int x, int y, Contender contender, List<Double> rounds, double scale) {
+    private void bar(int x, int y, String title, List<Double> rounds, double scale) {
         double median = Comparison.median(rounds);
         long least = x + Math.round(scale * Collections.min(rounds));
         long most = x + Math.round(Math.min(BARS, scale * Collections.max(rounds)));
-        text("system", x - 5, y, contender.title());
+        text("system", x - 5, y, title);
         svg.append("<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n"
                 .formatted(
-                        contender == Contender.BARREL ? "own" : "other",
+                        title.equals(Contender.BARREL.title()) ? "own" : "other",
                         x,
                         y + 2,
                         Math.round(scale * median),

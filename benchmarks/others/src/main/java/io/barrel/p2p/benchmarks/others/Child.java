@@ -1,6 +1,5 @@
 package io.barrel.p2p.benchmarks.others;
 
-import io.barrel.p2p.benchmarks.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -8,17 +7,17 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
-/** A process that runs {@link Worker}. */
+/** A process that answers in lines, as {@link Worker} does. */
 final class Child implements AutoCloseable {
 
     private static final int PATIENCE_SECONDS = 10;
 
     /** What Hazelcast's documentation tells to pass to Java 17; the others do not mind. */
-    private static final List<String> ACCESS = List.of(
+    static final List<String> ACCESS = List.of(
             "--add-modules=java.se",
             "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
             "--add-opens=java.base/java.lang=ALL-UNNAMED",
@@ -40,20 +39,13 @@ final class Child implements AutoCloseable {
     }
 
     /**
-     * Starts a process with the same Java and class path as this one.
+     * Starts a process.
      *
-     * @param launcher stands before the command
-     * @param options for Java
      * @param log file to which it appends what it logs
-     * @param arguments as {@link Worker} takes them
      */
-    static Child start(List<String> launcher, List<String> options, Path log, List<String> arguments)
-            throws IOException {
-        List<String> all = Stream.concat(ACCESS.stream(), options.stream()).toList();
+    static Child start(ProcessBuilder builder, Path log) throws IOException {
         Files.createDirectories(log.toAbsolutePath().getParent());
-        ProcessBuilder builder =
-                Jvm.of(Worker.class, all, arguments).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        builder.command().addAll(0, launcher);
+        builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("HZ_PHONE_HOME_ENABLED", "false"); // beside the property in Hazelcast's configuration
         return new Child(builder.start(), log);
     }
@@ -84,6 +76,11 @@ final class Child implements AutoCloseable {
     /** The directory in which Linux describes it. */
     Path proc() {
         return Path.of("/proc", Long.toString(process.pid()));
+    }
+
+    /** Includes threads that have ended. Linux reports it in steps of 10 ms. */
+    Duration cpuTime() {
+        return process.info().totalCpuDuration().orElseThrow();
     }
 
     /** Does as {@code kill -9}. */

@@ -1,5 +1,6 @@
 package io.barrel.p2p.benchmarks.others;
 
+import io.barrel.p2p.benchmarks.Jvm;
 import io.barrel.p2p.benchmarks.Settings;
 import io.barrel.p2p.benchmarks.WorkDirectory;
 import java.io.IOException;
@@ -41,7 +42,7 @@ final class Children implements AutoCloseable {
     }
 
     /**
-     * Starts one.
+     * Starts a {@link Worker} with the same Java and class path as this process.
      *
      * @param launcher stands before its command
      * @param role the kind of its role
@@ -51,9 +52,29 @@ final class Children implements AutoCloseable {
         List<String> arguments = Stream.concat(
                         Stream.of(contender.name(), role, work.path().toString()), more.stream())
                 .toList();
-        Child child = Child.start(launcher, options, log, arguments);
+        ProcessBuilder builder = Jvm.of(
+                Worker.class,
+                Stream.concat(Child.ACCESS.stream(), options.stream()).toList(),
+                arguments);
+        builder.command().addAll(0, launcher);
+        return start(builder);
+    }
+
+    /** Starts a program with a class path of its own. */
+    Child start(Class<?> program, String classPath, List<String> arguments) throws IOException {
+        ProcessBuilder builder = Jvm.of(program, options, arguments);
+        builder.command().set(builder.command().indexOf("-classpath") + 1, classPath);
+        return start(builder);
+    }
+
+    Child start(ProcessBuilder builder) throws IOException {
+        Child child = Child.start(builder, log);
         children.add(child);
         return child;
+    }
+
+    Path directory() {
+        return work.path();
     }
 
     @Override

@@ -38,14 +38,14 @@ public final class ManyNodes {
         Set<Row> rows = Chosen.of("bench.rows", Row.class);
         List<Contender> order = new ArrayList<>(Chosen.of("bench.systems", Contender.class));
         order.removeIf(contender -> contender.clusters().isEmpty());
-        Results results = new Results(List.copyOf(order));
+        Results results = new Results(order.stream().map(Contender::title).toList());
         String where = Namespaces.CHOSEN ? " processes in network namespaces" : " processes on loopback";
         for (int round = 1; round <= settings.rounds(); round++) {
             for (Contender contender : order) {
                 try {
-                    run(contender, rows, settings, results.of(contender));
+                    run(contender, rows, settings, results.of(contender.title()));
                 } catch (IOException | RuntimeException e) {
-                    results.fail(contender, e);
+                    results.fail(contender.title(), e);
                 }
                 results.write(settings.output(), Pair.heading(round + " rounds of " + MEMBERS + where));
             }

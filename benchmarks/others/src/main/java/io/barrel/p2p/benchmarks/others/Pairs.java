@@ -31,7 +31,8 @@ public final class Pairs {
     /** Each round begins with the next one. One that fails is left out from then on. */
     private final List<Contender> order = new ArrayList<>(Chosen.of("bench.systems", Contender.class));
 
-    private final Results results = new Results(List.copyOf(order));
+    private final Results results =
+            new Results(order.stream().map(Contender::title).toList());
     private final Map<Contender, Child> warmCallers = new EnumMap<>(Contender.class);
 
     private Pairs() {}
@@ -105,7 +106,7 @@ public final class Pairs {
         for (int i = 0; i < values.length; i++) {
             Figure figure =
                     new Figure(figures.get(i).what() + when, figures.get(i).unit());
-            results.of(contender).add(figure, Double.parseDouble(values[i]));
+            results.of(contender.title()).add(figure, Double.parseDouble(values[i]));
         }
     }
 
@@ -117,7 +118,7 @@ public final class Pairs {
                     step.take(contender);
                 } catch (IllegalStateException e) {
                     order.remove(contender);
-                    results.fail(contender, e);
+                    results.fail(contender.title(), e);
                 }
             }
             Collections.rotate(order, -1);

@@ -6,12 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -20,31 +21,30 @@ final class Results {
 
     private static final double SECOND = 1e9;
 
-    private final List<Contender> contenders;
-    private final Map<Figure, Map<Contender, List<Double>>> values = new LinkedHashMap<>();
+    private final List<String> titles;
+    private final Map<Figure, Map<String, List<Double>>> values = new LinkedHashMap<>();
     private final Set<Figure> events = new HashSet<>();
     private final List<String> failures = new ArrayList<>();
 
-    Results(List<Contender> contenders) {
-        this.contenders = contenders;
+    Results(List<String> titles) {
+        this.titles = titles;
     }
 
     /** The values of one system. */
     final class Column {
 
-        private final Contender contender;
+        private final String title;
 
-        private Column(Contender contender) {
-            this.contender = contender;
+        private Column(String title) {
+            this.title = title;
         }
 
         /** Adds the value of a round. */
         void add(Figure figure, double value) {
-            values.computeIfAbsent(figure, first -> new EnumMap<>(Contender.class))
-                    .computeIfAbsent(contender, first -> new ArrayList<>())
+            values.computeIfAbsent(figure, first -> new TreeMap<>(Comparator.comparingInt(titles::indexOf)))
+                    .computeIfAbsent(title, first -> new ArrayList<>())
                     .add(value);
-            System.err.println(
-                    contender + ": " + figure.what() + ": " + Comparison.number(value) + " " + figure.unit());
+            System.err.println(title + ": " + figure.what() + ": " + Comparison.number(value) + " " + figure.unit());
         }
 
         /** Adds the value of something of which a round has too few for percentiles: they are taken of all rounds together. */
@@ -54,8 +54,8 @@ final class Results {
         }
     }
 
-    Column of(Contender contender) {
-        return new Column(contender);
+    Column of(String title) {
+        return new Column(title);
     }
 
     /** Between two values of {@link System#nanoTime}. */
@@ -64,8 +64,8 @@ final class Results {
     }
 
     /** Notes that a run failed. It has no further values, and the others go on. */
-    void fail(Contender contender, Exception failure) {
-        failures.add("\nFailed: " + contender.title() + ": " + failure.getMessage() + "\n");
+    void fail(String title, Exception failure) {
+        failures.add("\nFailed: " + title + ": " + failure.getMessage() + "\n");
     }
 
     /**
@@ -77,15 +77,20 @@ final class Results {
      */
     void write(Path output, String heading) throws IOException {
         Files.createDirectories(output.toAbsolutePath().getParent());
-        Files.writeString(output, heading + table() + String.join("", failures));
+        Files.writeString(output, heading + markdown());
         String chart = output.getFileName().toString().replaceFirst("(\\.md)?$", ".svg");
         Files.writeString(output.resolveSibling(chart), Chart.of(values));
     }
 
+    /** The table, and below it what failed. */
+    String markdown() {
+        return table() + String.join("", failures);
+    }
+
     private String table() {
         List<String> lines = new ArrayList<>();
-        lines.add(row("What", "Unit", contenders.stream().map(Contender::title).toList()));
-        lines.add("|---".repeat(2 + contenders.size()) + "|");
+        lines.add(row("What", "Unit", titles));
+        lines.add("|---".repeat(2 + titles.size()) + "|");
         values.forEach((figure, systems) -> {
             if (events.contains(figure)) {
                 lines.add(row(figure.what() + ", p50", figure.unit(), cells(systems, Comparison::cell)));
@@ -97,9 +102,9 @@ final class Results {
         return String.join("\n", lines) + "\n";
     }
 
-    private List<String> cells(Map<Contender, List<Double>> systems, Function<List<Double>, String> cell) {
-        return contenders.stream()
-                .map(contender -> systems.containsKey(contender) ? cell.apply(systems.get(contender)) : "")
+    private List<String> cells(Map<String, List<Double>> systems, Function<List<Double>, String> cell) {
+        return titles.stream()
+                .map(title -> systems.containsKey(title) ? cell.apply(systems.get(title)) : "")
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -24,11 +25,16 @@ public final class Worker {
 
     /** Arguments: the system, the kind of role, the directory that all processes know, and what the role takes. */
     public static void main(String[] arguments) {
+        run(() -> role(arguments));
+    }
+
+    /** Creates the role, answers until the input ends, and halts the process. */
+    static void run(Callable<Role> role) {
         PrintStream answers = System.out;
         System.setOut(System.err); // some systems print to it
         int status = 1;
         try {
-            serve(role(arguments), answers);
+            serve(role.call(), answers);
             status = 0;
         } catch (Exception e) {
             LoggerFactory.getLogger(Worker.class).error("This process has failed", e);
