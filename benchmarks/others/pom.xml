@@ -31,6 +31,9 @@
         <bench.kills>4</bench.kills>
         <bench.rest>5</bench.rest>
         <bench.fresh>5</bench.fresh>
+        <bench.baselines/>
+        <bench.realtime>false</bench.realtime>
+        <bench.share>1</bench.share>
         <bench.options/>
         <bench.rounds>5</bench.rounds>
         <bench.seconds>3</bench.seconds>
@@ -86,6 +89,35 @@
             <artifactId>netty-tcnative-boringssl-static</artifactId>
             <scope>runtime</scope>
         </dependency>
+        <!-- For the Spring Boot applications of Paced. -->
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
+            <artifactId>barrel-p2p-spring-boot-starter</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-webmvc</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-actuator</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-cache</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.boot</groupId>
+            <artifactId>spring-boot-starter-data-redis</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.github.ben-manes.caffeine</groupId>
+            <artifactId>caffeine</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.apache.httpcomponents.client5</groupId>
+            <artifactId>httpclient5</artifactId>
+        </dependency>
     </dependencies>
 
     <build>
@@ -120,6 +152,9 @@
                                 <argument>-Dbench.kills=${bench.kills}</argument>
                                 <argument>-Dbench.rest=${bench.rest}</argument>
                                 <argument>-Dbench.fresh=${bench.fresh}</argument>
+                                <argument>-Dbench.baselines=${bench.baselines}</argument>
+                                <argument>-Dbench.realtime=${bench.realtime}</argument>
+                                <argument>-Dbench.share=${bench.share}</argument>
                                 <argument>-Dbench.options=${bench.options}</argument>
                                 <argument>-Dbench.rounds=${bench.rounds}</argument>
                                 <argument>-Dbench.seconds=${bench.seconds}</argument>

@@ -1,0 +1,53 @@
+package io.barrel.p2p.benchmarks.others;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The processes of one {@link Variant}: each {@link PacedApplication}, followed by the server that they need, if any. */
+record Deployment(List<Child> applications, List<Child> processes) {
+
+    static List<String> options(Middleware middleware) {
+        List<String> access = middleware == Middleware.HAZELCAST ? Child.ACCESS : List.of();
+        return Stream.concat(access.stream(), Usage.OPTIONS.stream()).toList();
+    }
+
+    /** Starts the applications concurrently, and waits until they are ready. */
+    static Deployment start(Variant variant, Children children) throws IOException {
+        Middleware middleware = variant.middleware();
+        List<InetSocketAddress> addresses = Place.free(middleware.applications());
+        List<Child> servers =
+                middleware == Middleware.REDIS ? List.of(redis(addresses.get(0).getPort(), children)) : List.of();
+        String classPath =
+                variant.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        List<Child> applications = new ArrayList<>();
+        for (InetSocketAddress address : addresses) {
+            List<String> arguments = new ArrayList<>(
+                    List.of(middleware.name(), children.directory().toString()));
+            arguments.addAll(Place.arguments(address, addresses));
+            applications.add(children.start(PacedApplication.class, classPath, arguments));
+        }
+        applications.forEach(application -> application.ask("started"));
+        applications.forEach(application -> application.ask("connected"));
+        return new Deployment(
+                applications,
+                Stream.concat(applications.stream(), servers.stream()).toList());
+    }
+
+    private static Child redis(int port, Children children) throws IOException {
+        Child server = children.start(
+                new ProcessBuilder("redis-server", "--bind", Place.LOOPBACK, "--port", Integer.toString(port))
+                        .directory(children.directory().toFile()));
+        Await.each(() -> server.hear().contains("Ready to accept connections"));
+        return server;
+    }
+
+    Child sender() {
+        return applications.get(0);
+    }
+}

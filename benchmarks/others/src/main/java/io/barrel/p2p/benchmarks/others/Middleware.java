@@ -1,0 +1,64 @@
+package io.barrel.p2p.benchmarks.others;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The systems that {@link Paced} compares. */
+enum Middleware {
+    BARREL("Barrel P2P", 3, "barrel-p2p-spring-boot-starter"),
+    HTTP("RestClient, no TLS", 2, "httpclient5"),
+    HTTPS("RestClient, TLS", 2, "httpclient5"),
+    REDIS(
+            "Redis pub/sub, no TLS",
+            3,
+            "redis|lettuce|react|spring-(data|messaging|tx)|spring-boot-(data|netty|persistence|transaction)"),
+    HAZELCAST("Hazelcast, no TLS", 3, "hazelcast");
+
+    /** Jars of the other benchmarks that Spring Boot or Netty would detect. */
+    private static final Pattern UNUSED = Pattern.compile("grpc|gson|protobuf-java|tcnative");
+
+    private final String title;
+    private final int applications;
+    private final Pattern jars;
+
+    Middleware(String title, int applications, String jars) {
+        this.title = title;
+        this.applications = applications;
+        this.jars = Pattern.compile(jars);
+    }
+
+    String title() {
+        return title;
+    }
+
+    int applications() {
+        return applications;
+    }
+
+    boolean supports(Operation operation) {
+        return switch (this) {
+            case BARREL -> true;
+            case HTTP, HTTPS -> operation == Operation.CALL;
+            case REDIS -> operation == Operation.EVICTION || operation == Operation.BROADCAST;
+            case HAZELCAST -> operation == Operation.WRITE;
+        };
+    }
+
+    /** The class path of this process without the other systems, so that Spring Boot configures none of them. */
+    List<Path> classPath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of)
+                .filter(entry -> includes(entry.getFileName().toString()))
+                .toList();
+    }
+
+    private boolean includes(String jar) {
+        return jars.matcher(jar).find()
+                || (!UNUSED.matcher(jar).find()
+                        && Stream.of(values())
+                                .noneMatch(other -> other.jars.matcher(jar).find()));
+    }
+}

@@ -1,0 +1,16 @@
+package io.barrel.p2p.benchmarks.others;
+
+/** The bean through which a {@link PacedApplication} uses its system. It reports what it receives to {@link Arrivals}. */
+interface Operations {
+
+    /** The name of the service, cache, topic and map. */
+    String NAME = "prices";
+
+    /** Performs an operation that the system {@linkplain Middleware#supports supports}. */
+    void perform(Operation operation, int number);
+
+    /** Whether this application has found the others. */
+    default boolean isConnected() {
+        return true;
+    }
+}
