@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.node;
 
 import io.barrel.p2p.event.MemberDown;
+import io.barrel.p2p.event.MemberUp;
 import io.barrel.p2p.event.NodeEvent;
 import io.barrel.p2p.event.NodeRevoked;
 import io.barrel.p2p.event.PeerDown;
@@ -42,6 +43,8 @@ import io.barrel.p2p.internal.protocol.swim.RosterOutput;
 import io.barrel.p2p.internal.protocol.swim.RosterReplica;
 import io.barrel.p2p.internal.protocol.swim.RosterTimer;
 import io.barrel.p2p.internal.state.claim.ClaimReplica;
+import io.barrel.p2p.roster.Member;
+import io.barrel.p2p.roster.MemberStatus;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
@@ -435,11 +438,21 @@ public final class NodeMachine {
             steps.add(() -> leaveProtocol.proceed(context.now));
         } else if (event instanceof MemberDown down) {
             steps.add(() -> exchange.onMemberDead(down.node()));
+        } else if (event instanceof MemberUp up) {
+            steps.add(() -> offerToOverlay(up.node()));
         }
         NodeId member = event.subject();
         if (member != null) {
             onRosterChanged(member);
             states.enqueue(new StateInput.MemberChanged(member), context.now);
+        }
+    }
+
+    private void offerToOverlay(NodeId node) {
+        Member member = roster().view().member(node).orElse(null);
+        if (member != null && member.status() == MemberStatus.ALIVE) {
+            int members = roster().view().count(MemberStatus.ALIVE);
+            overlay.handle(new MembershipInput.MemberAlive(new Peer(node, member.address()), members));
         }
     }
 }

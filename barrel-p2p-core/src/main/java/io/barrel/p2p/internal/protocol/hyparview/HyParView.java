@@ -14,6 +14,7 @@ import io.barrel.p2p.membership.HyParViewConfig;
 import io.barrel.p2p.membership.Proximity;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -109,6 +110,8 @@ public final class HyParView {
             trackLost(remember.peer(), now);
         } else if (input instanceof MembershipInput.MemberReached met) {
             onMemberReached(met.peer(), now);
+        } else if (input instanceof MembershipInput.MemberAlive alive) {
+            onMemberAlive(alive.peer(), alive.members(), now);
         } else if (input instanceof MembershipInput.Left of) {
             views.passive().remove(of.node());
         } else if (input instanceof MembershipInput.UntrackLost forget) {
@@ -214,6 +217,17 @@ public final class HyParView {
             if (requests.hasFreeSlot(null)) {
                 requests.request(peer, EdgeProposals.Cause.PROMOTION);
             }
+        }
+    }
+
+    /**
+     * Joins that overlap start too few walks, and may leave a node with one neighbour until the first shuffle. In a large
+     * cluster, too many nodes would dial each new member.
+     */
+    private void onMemberAlive(Peer peer, int members, long now) {
+        if (running && !views.active().isFull() && members <= context.config().passiveSize()) {
+            views.onReturned(peer.node());
+            views.mergeSample(List.of(peer), Set.of(), now);
         }
     }
 

@@ -88,6 +88,9 @@ public sealed interface MembershipInput {
     /** A node of the cluster was reached: it becomes a neighbour if this node is short of them. */
     record MemberReached(Peer peer) implements MembershipInput {}
 
+    /** The roster shows a node as alive, among that many living members. */
+    record MemberAlive(Peer peer, int members) implements MembershipInput {}
+
     /** A node of the cluster left and is no longer a candidate. */
     record Left(NodeId node) implements MembershipInput {}
 

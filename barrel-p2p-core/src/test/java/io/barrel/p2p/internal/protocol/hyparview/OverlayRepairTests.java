@@ -138,6 +138,18 @@ class OverlayRepairTests {
         assertThat(machine.outputs).isEmpty();
     }
 
+    @Test
+    void livingMemberIsDialledOnlyInASmallClusterAndForAFreeSlot() {
+        machine.handle(new MembershipInput.MemberAlive(peer("x"), 31));
+        assertThat(machine.passive()).isEmpty();
+
+        machine.handle(new MembershipInput.MemberAlive(peer("x"), 30));
+        assertThat(machine.connects("x")).isTrue();
+
+        machine.withActive(FIVE).handle(new MembershipInput.MemberAlive(peer("y"), 30));
+        assertThat(machine.passive()).containsExactly("x");
+    }
+
     private void lose(String name) {
         machine.handle(new MembershipInput.LinkLost(peer(name).node(), Loss.FAILED));
         assertThat(machine.events()).contains(new PeerDown(peer(name).node(), DownReason.NODEDOWN));
