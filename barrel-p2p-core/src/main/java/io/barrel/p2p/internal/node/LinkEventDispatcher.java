@@ -79,6 +79,9 @@ final class LinkEventDispatcher {
 
     /** If the peer has restarted, its former incarnation is gone, but the new one must not be suspected. */
     void onUnlinked(NodeInput.Unlinked unlinked) {
+        if (unlinked.portClosed() && !overlay.membership().isActive(unlinked.peer())) {
+            roster.enqueue(new RosterInput.NeighborDown(unlinked.peer(), DownReason.NODEDOWN, true));
+        }
         ending = unlinked;
         overlay.handle(new MembershipInput.LinkLost(unlinked.peer(), unlinked.loss()));
         ending = null;

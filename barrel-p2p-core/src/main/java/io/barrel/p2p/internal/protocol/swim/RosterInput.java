@@ -24,7 +24,7 @@ public sealed interface RosterInput {
     record NeighborUp(NodeId peer) implements RosterInput {}
 
     /**
-     * A peer left the active view.
+     * A peer left the active view, or its port was closed before it answered the proposal of an edge.
      *
      * @param portClosed whether its link ended because its host reports its port as closed
      */
