@@ -16,7 +16,7 @@ public final class ClosedPortDetector {
     /** An acknowledgement is late after this time, or two round trips: just before QUIC retransmits. */
     static final long LATE_MILLIS = 25;
 
-    /** How long a probe or a keep-alive gets for its answer, unless two round trips take longer. */
+    /** How often a probe is checked, and how long a keep-alive gets for its answer unless two round trips take longer. */
     static final long ANSWER_MILLIS = 50;
 
     /** The shortest time between two probes. */
@@ -99,11 +99,18 @@ public final class ClosedPortDetector {
     public void onSending() {
         if (check != null) {
             // A host sends about one ICMP error a second to each peer. The probe gets it only if it arrives first.
-            sendProbe();
+            sendProbe(PROBE_GAP_MILLIS);
         } else if (running) {
             received = owner.packetsReceived();
             sentAt = loop.now();
-            checkAfter(LATE_MILLIS);
+            checkAfter(twoRoundTrips(LATE_MILLIS));
+        }
+    }
+
+    /** Reports a refusal that has arrived, because the peer gets no more time to answer. */
+    public void onIdleTimeout() {
+        if (isLinkFlowRefused() && isSilent()) {
+            report();
         }
     }
 
@@ -118,8 +125,8 @@ public final class ClosedPortDetector {
         probe.send();
     }
 
-    private void sendProbe() {
-        if (probe == null || loop.now() - probedAt < PROBE_GAP_MILLIS) {
+    private void sendProbe(long gapMillis) {
+        if (probe == null || loop.now() - probedAt < gapMillis) {
             return;
         }
         if (!onLinkFlow && (probe.isRefused() || loop.now() - sentAt >= LINK_FLOW_MILLIS) && isSilent()) {
@@ -135,8 +142,16 @@ public final class ClosedPortDetector {
         return owner.packetsReceived() == received;
     }
 
-    private void checkAfter(long minMillis) {
-        check = loop.schedule(this::check, Math.max(minMillis, TimeUnit.NANOSECONDS.toMillis(2 * owner.rttNanos())));
+    private boolean isLinkFlowRefused() {
+        return probe != null && onLinkFlow && probe.isRefused();
+    }
+
+    private long twoRoundTrips(long minMillis) {
+        return Math.max(minMillis, TimeUnit.NANOSECONDS.toMillis(2 * owner.rttNanos()));
+    }
+
+    private void checkAfter(long millis) {
+        check = loop.schedule(this::check, millis);
     }
 
     private void check() {
@@ -146,13 +161,13 @@ public final class ClosedPortDetector {
         } else if (probe == null) {
             checkAfter(ANSWER_MILLIS);
             openProbe(false);
-        } else if (refused && onLinkFlow && probe.isRefused()) {
-            stop();
-            owner.onPortClosed();
+        } else if (refused && isLinkFlowRefused()) {
+            report();
         } else {
             refused = probe.isRefused();
-            checkAfter(ANSWER_MILLIS);
-            sendProbe();
+            // A kernel refuses sooner than the round-trip time suggests, which includes the delays of a cold JVM.
+            checkAfter(refused ? twoRoundTrips(ANSWER_MILLIS) : ANSWER_MILLIS);
+            sendProbe(refused ? PROBE_GAP_MILLIS : twoRoundTrips(PROBE_GAP_MILLIS));
             if (refused) {
                 // The peer gets one more chance, because the packet that is late may have been lost.
                 owner.sendKeepAlive();
@@ -160,8 +175,13 @@ public final class ClosedPortDetector {
         }
     }
 
+    private void report() {
+        stop();
+        owner.onPortClosed();
+    }
+
     private void onAnswered() {
-        if (probe != null && onLinkFlow && probe.isRefused()) {
+        if (isLinkFlowRefused()) {
             giveUp();
         } else {
             reset();

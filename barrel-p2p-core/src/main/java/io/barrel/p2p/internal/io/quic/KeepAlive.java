@@ -121,6 +121,7 @@ final class KeepAlive {
         }
         long received = sample();
         if (idleDetector != null && idleDetector.tick(now(), received)) {
+            closedPort.onIdleTimeout();
             connection.lost("no keep-alive was answered for " + idleTimeout);
             return;
         }

@@ -160,14 +160,34 @@ class ClosedPortDetectorTests implements ClosedPortDetector.Owner {
     }
 
     @Test
-    void distantPeerGetsTwoRoundTripsForEachAnswer() {
+    void slowPeerGetsTwoRoundTripsForEachAnswerAndARefusalIsNoticedSooner() {
         rttMillis = 150;
         start();
 
         kill();
         send(1_000);
 
-        assertThat(closedAt).isEqualTo(1_900);
+        assertThat(closedAt).isEqualTo(1_650);
+    }
+
+    @Test
+    void idleTimeoutReportsOnlyARefusalOnTheFlowOfTheLink() {
+        rttMillis = 360;
+        start();
+        answers = false;
+        rejectsNewFlows = true;
+
+        send(730);
+        detector.onIdleTimeout();
+        loop.advance(100);
+        detector.onIdleTimeout();
+        assertThat(closedAt).isNegative();
+
+        kill();
+        send(100);
+        detector.onIdleTimeout();
+        assertThat(closedAt).isEqualTo(1_930);
+        assertThat(sockets).isZero();
     }
 
     @Test

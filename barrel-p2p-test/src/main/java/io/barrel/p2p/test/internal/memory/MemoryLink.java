@@ -185,6 +185,7 @@ final class MemoryLink implements Link {
             return;
         }
         if (watched.tick(connection.loop().now(), connection.traffic().packetsReceived())) {
+            closedPort.onIdleTimeout();
             connection.lost("no keep-alive was answered for the idle timeout");
             return;
         }
