@@ -260,7 +260,7 @@ public final class ClaimReplica extends OwnedState {
 
     private void dispatch(StateInput input) {
         if (input instanceof StateInput.MemberChanged member) {
-            startupGate.onMemberChanged(now());
+            startupGate.onMemberChanged(liveness(member.node()), now());
             reviewGroupsOf(member.node());
             groups.forEach((name, group) -> {
                 if (group.hasWithdrawn(member.node())) {

@@ -9,6 +9,7 @@ import io.barrel.p2p.internal.state.claim.ClaimOptions.Placement;
 import io.barrel.p2p.internal.state.claim.LocalSeat.State;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +53,7 @@ final class Participation {
     private @Nullable SeatAssignment assignment;
     private long candidatesSince;
     private long candidateAddedAt;
-    private Set<NodeId> lastCandidates = Set.of();
+    private Set<NodeId> knownParticipants = Set.of();
     private boolean quitting;
     private boolean draining;
     private boolean heldElsewhere;
@@ -235,10 +236,14 @@ final class Participation {
         if (assignment == null || !assignment.hasCandidates(candidates)) {
             candidatesSince = now;
         }
-        if (!lastCandidates.containsAll(candidates.keySet())) {
+        if (!knownParticipants.containsAll(candidates.keySet())) {
             candidateAddedAt = now;
         }
-        lastCandidates = candidates.keySet();
+        // Another participant that becomes eligible waits itself, so only this node is new again when it does.
+        knownParticipants = new HashSet<>(known.present().keySet());
+        if (!candidates.containsKey(self)) {
+            knownParticipants.remove(self);
+        }
         SeatAssignment next = new SeatAssignment(group, options.placement(), candidates);
         assignment = next;
         if (!free.isEmpty() && isEligible(known, gateOpen, now) && candidates.containsKey(self)) {

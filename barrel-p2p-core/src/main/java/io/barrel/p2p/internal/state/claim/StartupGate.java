@@ -1,8 +1,10 @@
 package io.barrel.p2p.internal.state.claim;
 
+import io.barrel.p2p.internal.protocol.replica.MemberLiveness;
 import io.barrel.p2p.wire.NodeId;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back claims after a start until this node knows enough of the cluster. A starting node knows only itself:
@@ -11,7 +13,7 @@ import java.util.Set;
 final class StartupGate {
 
     /**
-     * How long membership must have been stable before this node claims something: the nodes of a starting cluster
+     * How long no member must have come up before this node claims something: the nodes of a starting cluster
      * discover each other in that time.
      */
     private static final long STABLE_MILLIS = 1_000;
@@ -78,9 +80,11 @@ final class StartupGate {
         alone = true;
     }
 
-    /** A member joined, left, or is suspected. */
-    void onMemberChanged(long now) {
-        changedAt = now;
+    /** Only a member that comes up prolongs the wait: one that fails or leaves brings no claims with it. */
+    void onMemberChanged(@Nullable MemberLiveness member, long now) {
+        if (member != null && member.present() && !member.suspected()) {
+            changedAt = now;
+        }
     }
 
     /** This node leaves the cluster. The wait begins again with its next neighbour. */
