@@ -190,6 +190,13 @@ class ArchitectureTests {
             .because("state machines and users see records only");
 
     @ArchTest
+    static final ArchRule messagesHaveNoMapFields = noClasses()
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName(SHADED + ".protobuf.MapField")
+            .because("a map field builds descriptors on the loop, for 0.1 s; use Pair of session.proto");
+
+    @ArchTest
     static final ArchRule nothingIsDecompressed = noClasses()
             .should()
             .dependOnClassesThat()

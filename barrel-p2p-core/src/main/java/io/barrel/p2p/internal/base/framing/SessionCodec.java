@@ -1,11 +1,14 @@
 package io.barrel.p2p.internal.base.framing;
 
 import io.barrel.p2p.internal.base.proto.SessionProto;
+import io.barrel.p2p.internal.base.proto.SessionProto.Pair;
 import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.PeerAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A {@link Session} as Protocol Buffers bytes (session.proto). Both directions check every bound, so every node accepts
@@ -38,7 +41,7 @@ public final class SessionCodec {
                 .setReplaces(session.replaces())
                 .setRingSize(session.ringSize())
                 .setClusterName(session.clusterName())
-                .putAllMetadata(session.metadata())
+                .addAllMetadata(toPairs(session.metadata()))
                 .setDialBack(session.dialBack());
         if (session.seen() != null) {
             message.setSeen(address(session.seen()));
@@ -80,12 +83,27 @@ public final class SessionCodec {
                 message.getReplaces(),
                 message.getRingSize(),
                 message.getClusterName(),
-                message.getMetadataMap(),
+                toMap(message.getMetadataList()),
                 message.hasSeen() ? address(message.getSeen()) : null,
                 message.getDialBack(),
                 message.hasRegistration() ? registration(message.getRegistration()) : null);
         check(session);
         return session;
+    }
+
+    /** The entries of a map, in its order. */
+    public static List<Pair> toPairs(Map<String, String> map) {
+        List<Pair> pairs = new ArrayList<>(map.size());
+        map.forEach((key, value) ->
+                pairs.add(Pair.newBuilder().setKey(key).setValue(value).build()));
+        return pairs;
+    }
+
+    /** The last pair of a key wins, as in a map of Protocol Buffers. */
+    public static Map<String, String> toMap(List<Pair> pairs) {
+        return pairs.isEmpty()
+                ? Map.of()
+                : pairs.stream().collect(Collectors.toUnmodifiableMap(Pair::getKey, Pair::getValue, (a, b) -> b));
     }
 
     private static NodeRegistration registration(SessionProto.NodeRegistration row) {

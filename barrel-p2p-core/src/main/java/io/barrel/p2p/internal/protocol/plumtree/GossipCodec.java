@@ -5,6 +5,7 @@ import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.FrameHeaders;
 import io.barrel.p2p.internal.base.framing.Limits;
+import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.GossipProto;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Announcement;
 import io.barrel.p2p.internal.protocol.plumtree.GossipMessage.Graft;
@@ -18,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -61,7 +63,7 @@ public final class GossipCodec {
                     .setOrigin(push.origin().value())
                     .setRound(push.round())
                     .setMesh(push.mesh())
-                    .putAllContext(push.context()));
+                    .addAllContext(SessionCodec.toPairs(push.context())));
         } else if (message instanceof IHave have) {
             GossipProto.IHave.Builder announcements = GossipProto.IHave.newBuilder();
             for (Announcement announcement : have.announcements()) {
@@ -132,8 +134,9 @@ public final class GossipCodec {
         }
         Bounds.atMost("bytes of a topic", topic, Gossip.MAX_TOPIC);
         Bounds.atMost("bytes of a broadcast", rest.remaining(), MAX_PAYLOAD);
-        Bounds.atMost("pairs of context", push.getContextCount(), Bounds.MAX_PAIRS);
-        Bounds.atMost("bytes of context", Bounds.bytes(push.getContextMap()), Bounds.MAX_CONTEXT);
+        Map<String, String> context = SessionCodec.toMap(push.getContextList());
+        Bounds.atMost("pairs of context", context.size(), Bounds.MAX_PAIRS);
+        Bounds.atMost("bytes of context", Bounds.bytes(context), Bounds.MAX_CONTEXT);
         ByteBuffer payload = ByteBuffer.allocate(rest.remaining()).put(rest).flip();
         return new Push(
                 id(push.getId()),
@@ -141,7 +144,7 @@ public final class GossipCodec {
                 NodeId.of(push.getOrigin()),
                 round(push.getRound()),
                 payload,
-                push.getContextMap(),
+                context,
                 push.getMesh());
     }
 

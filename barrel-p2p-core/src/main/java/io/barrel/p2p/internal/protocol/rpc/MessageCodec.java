@@ -3,6 +3,7 @@ package io.barrel.p2p.internal.protocol.rpc;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.FrameHeaders;
 import io.barrel.p2p.internal.base.framing.Limits;
+import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.MessagingProto.MessageHeader;
 import io.barrel.p2p.internal.protocol.rpc.MessageFrame.Kind;
 import io.barrel.p2p.internal.shaded.protobuf.InvalidProtocolBufferException;
@@ -79,7 +80,7 @@ public final class MessageCodec {
                 .setTimeout(plain.timeout())
                 .setDepth(plain.depth())
                 .setBehind(plain.behind())
-                .putAllContext(frame.context());
+                .addAllContext(SessionCodec.toPairs(frame.context()));
         if (frame.failure() != null) {
             header.setReason(reason(frame.failure()))
                     .setDetail(truncate(frame.detail(), MAX_DETAIL))
@@ -130,8 +131,7 @@ public final class MessageCodec {
         Bounds.atMost("characters of an address", header.address().length(), Messaging.MAX_ADDRESS);
         Bounds.atMost("bytes of a message", rest.remaining(), Messaging.MAX_PAYLOAD);
         Bounds.atMost("milliseconds to reply in", header.timeout(), (int) Messaging.MAX_TIMEOUT.toMillis());
-        // Most messages have no context: their map is not copied, for speed.
-        Map<String, String> context = extended.getContextCount() == 0 ? Map.of() : Map.copyOf(extended.getContextMap());
+        Map<String, String> context = SessionCodec.toMap(extended.getContextList());
         Bounds.atMost("bytes of context", Bounds.bytes(context), Bounds.MAX_CONTEXT);
         if (kind.isNumbered() != (header.number() > 0) || header.number() < 0) {
             throw new MalformedInputException("a frame of kind " + kind + " has the number " + header.number());

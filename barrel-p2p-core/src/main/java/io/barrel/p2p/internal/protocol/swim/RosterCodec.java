@@ -4,6 +4,7 @@ import io.barrel.p2p.event.SuspicionReason;
 import io.barrel.p2p.internal.base.error.UnhandledCaseException;
 import io.barrel.p2p.internal.base.framing.Bounds;
 import io.barrel.p2p.internal.base.framing.Limits;
+import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.RosterProto;
 import io.barrel.p2p.internal.base.proto.SessionProto;
 import io.barrel.p2p.internal.protocol.replica.ReplicaCodec;
@@ -19,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,9 +60,7 @@ public final class RosterCodec {
                 .setPortClosed(member.portClosed())
                 .setPrunes(member.prunes());
         // Sorted, because equal members must have equal bytes.
-        member.metadata().entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .forEach(pair -> value.putMetadata(pair.getKey(), pair.getValue()));
+        value.addAllMetadata(SessionCodec.toPairs(new TreeMap<>(member.metadata())));
         NodeId accuser = member.accuser();
         if (accuser != null) {
             value.setAccuser(accuser.value());
@@ -122,7 +122,7 @@ public final class RosterCodec {
                 refutation,
                 status,
                 new PeerAddress(value.getAddress().getHost(), value.getAddress().getPort()),
-                metadata(value.getMetadataMap()),
+                metadata(SessionCodec.toMap(value.getMetadataList())),
                 value.getSince(),
                 accuser,
                 accused ? reason(value.getReason()) : null,

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.state.service;
 
 import io.barrel.p2p.internal.base.framing.Bounds;
+import io.barrel.p2p.internal.base.framing.SessionCodec;
 import io.barrel.p2p.internal.base.proto.ServiceProto;
 import io.barrel.p2p.internal.protocol.replica.OwnedEntry;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -20,7 +21,7 @@ final class ServiceCodec {
         ServiceProto.ServiceValue.Builder to =
                 ServiceProto.ServiceValue.newBuilder().setSince(since);
         // Sorted, because equal entries must have equal bytes.
-        new TreeMap<>(metadata).forEach(to::putMetadata);
+        to.addAllMetadata(SessionCodec.toPairs(new TreeMap<>(metadata)));
         return to.build().toByteString();
     }
 
@@ -34,16 +35,12 @@ final class ServiceCodec {
             throw new MalformedInputException("this is not a name of a service");
         }
         ByteString value = entry.value();
-        ServiceProto.ServiceValue of = value == null ? ServiceProto.ServiceValue.getDefaultInstance() : parse(value);
-        Bounds.atMost("bytes of a service's metadata", Bounds.bytes(of.getMetadataMap()), ServiceRegistry.MAX_METADATA);
+        ServiceProto.ServiceValue from = value == null ? ServiceProto.ServiceValue.getDefaultInstance() : parse(value);
+        Map<String, String> metadata = SessionCodec.toMap(from.getMetadataList());
+        Bounds.atMost("bytes of a service's metadata", Bounds.bytes(metadata), ServiceRegistry.MAX_METADATA);
+        long since = from.getSince();
         return new ServiceEntry(
-                entry.name(),
-                entry.owner(),
-                entry.incarnation(),
-                entry.timestamp(),
-                value != null,
-                of.getMetadataMap(),
-                of.getSince());
+                entry.name(), entry.owner(), entry.incarnation(), entry.timestamp(), value != null, metadata, since);
     }
 
     private static ServiceProto.ServiceValue parse(ByteString value) {

@@ -36,6 +36,22 @@ class SessionCodecTests {
     }
 
     @Test
+    void emptyKeyAndValueAreWrittenAsInAMapField() {
+        assertThat(SessionCodec.encode(with(List.of(), "test", Map.of("", ""))))
+                .asHexString()
+                .endsWith("4A040A001200");
+    }
+
+    @Test
+    void lastPairOfAKeyWins() {
+        SessionProto.Pair.Builder pair = SessionProto.Pair.newBuilder().setKey("k");
+
+        assertThat(SessionCodec.toMap(
+                        List.of(pair.setValue("a").build(), pair.setValue("b").build())))
+                .isEqualTo(Map.of("k", "b"));
+    }
+
+    @Test
     void connectionDetailsRoundTripToo() {
         Session sent = new Session(
                 1,
@@ -91,7 +107,8 @@ class SessionCodecTests {
         assertMalformed(session -> session.addCapabilities(""));
         assertMalformed(session -> session.addCapabilities("c".repeat(SessionCodec.MAX_CAPABILITY + 1)));
         assertMalformed(session -> session.addAllCapabilities(Collections.nCopies(Limits.MAX_CAPABILITIES, "c")));
-        assertMalformed(session -> session.putMetadata("k", "ü".repeat(Limits.MAX_METADATA / 2)));
+        assertMalformed(session ->
+                session.addAllMetadata(SessionCodec.toPairs(Map.of("k", "ü".repeat(Limits.MAX_METADATA / 2)))));
     }
 
     @Test
