@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.convert.DurationStyle;
@@ -114,8 +114,7 @@ final class KnownProperties {
 
     /** The canonical constructor: only its parameters have the annotations. */
     private static Constructor<?> constructor(Class<?> type) {
-        Constructor<?>[] constructors = type.getDeclaredConstructors();
-        return Arrays.stream(constructors)
+        return Arrays.stream(type.getDeclaredConstructors())
                 .filter(constructor -> constructor.getParameterCount() == type.getRecordComponents().length)
                 .findFirst()
                 .orElseThrow();
@@ -123,10 +122,6 @@ final class KnownProperties {
 
     private static String nameOf(Parameter parameter) {
         @Nullable Name given = parameter.getAnnotation(Name.class);
-        return given != null ? given.value() : dashed(parameter.getName());
-    }
-
-    private static String dashed(String camelCase) {
-        return camelCase.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+        return given != null ? given.value() : DataObjectPropertyName.toDashedForm(parameter.getName());
     }
 }

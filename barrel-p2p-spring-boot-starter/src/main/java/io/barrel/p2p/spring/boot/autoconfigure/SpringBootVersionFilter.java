@@ -23,6 +23,7 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
     private static final String OURS = "io.barrel.p2p.spring.boot.";
 
     private final @Nullable String version;
+    private final boolean supported;
     private boolean enabled = true;
 
     SpringBootVersionFilter() {
@@ -32,6 +33,7 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
     /** @param version null if it is not known */
     SpringBootVersionFilter(@Nullable String version) {
         this.version = version;
+        this.supported = version == null || !version.matches("[0-3]\\..*");
     }
 
     @Override
@@ -47,7 +49,6 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
 
     @Override
     public boolean[] match(@Nullable String[] candidates, AutoConfigurationMetadata metadata) {
-        boolean supported = isSupported();
         boolean[] matches = new boolean[candidates.length];
         for (int i = 0; i < candidates.length; i++) {
             String candidate = candidates[i];
@@ -62,9 +63,5 @@ final class SpringBootVersionFilter implements AutoConfigurationImportFilter, En
             }
         }
         return matches;
-    }
-
-    private boolean isSupported() {
-        return version == null || !version.matches("[0-3]\\..*");
     }
 }
