@@ -66,9 +66,15 @@ final class NodeProblems {
                 && info.attempts().refused() == 0;
     }
 
+    /** A neighbour whose view is full drops a node, which then suspects nobody and soon has another. */
+    private static boolean isBetweenNeighbours(NodeEngine engine) {
+        return engine.roster().count(MemberStatus.SUSPECT) + engine.roster().count(MemberStatus.DEAD) == 0
+                && engine.timeInState().compareTo(Problem.GRACE_PERIOD) < 0;
+    }
+
     private static Stream<Problem> withoutPeers(NodeEngine engine) {
         NodeInfo info = engine.info();
-        if (info.state() == NodeState.ISOLATED) {
+        if (info.state() == NodeState.ISOLATED && !isBetweenNeighbours(engine)) {
             return Stream.of(ProblemCode.NODE_ISOLATED.error(
                     null,
                     "This node has lost all its peers, and keeps trying its seed nodes. Broadcasts from and to it are"
