@@ -219,6 +219,10 @@ final class KeepAlive {
         if (path != null) {
             rttNanos = path.rtt();
         }
+        return sampleCounts();
+    }
+
+    private long sampleCounts() {
         QuicConnectionStats stats = channel.collectStats().getNow();
         if (stats == null) {
             return 0;
@@ -291,7 +295,7 @@ final class KeepAlive {
 
         @Override
         public long packetsReceived() {
-            return connection.hasEnded() ? 0 : sample();
+            return connection.hasEnded() ? 0 : sampleCounts();
         }
 
         @Override

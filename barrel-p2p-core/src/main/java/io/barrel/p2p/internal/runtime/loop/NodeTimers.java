@@ -4,6 +4,7 @@ import io.barrel.p2p.internal.io.link.Loop;
 import io.barrel.p2p.internal.protocol.ProtocolTimer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** The timers of a node on its loop. Setting a timer that is set replaces it. Confined to the loop. */
@@ -31,32 +32,14 @@ public final class NodeTimers {
         if (delayMillis > 0) {
             return loop.schedule(() -> fire(timer), delayMillis);
         }
-        Immediate immediate = new Immediate(timer);
-        loop.execute(immediate);
-        return immediate;
-    }
-
-    /** A timer without a delay: fires when the loop has done what is waiting now. */
-    private final class Immediate implements Runnable, Loop.Cancellable {
-
-        private final ProtocolTimer timer;
-        private boolean cancelled;
-
-        Immediate(ProtocolTimer timer) {
-            this.timer = timer;
-        }
-
-        @Override
-        public void run() {
-            if (!cancelled) {
+        // Fires when the loop has done what is waiting now.
+        AtomicBoolean cancelled = new AtomicBoolean();
+        loop.execute(() -> {
+            if (!cancelled.get()) {
                 fire(timer);
             }
-        }
-
-        @Override
-        public void cancel() {
-            cancelled = true;
-        }
+        });
+        return () -> cancelled.set(true);
     }
 
     /** Does nothing if the timer is not set. */
