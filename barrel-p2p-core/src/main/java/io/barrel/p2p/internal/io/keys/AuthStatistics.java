@@ -51,11 +51,6 @@ public final class AuthStatistics {
         listeners.add(listener);
     }
 
-    /** Removes a listener that {@link #addListener} added. */
-    public void removeListener(Consumer<HandshakeReport> listener) {
-        listeners.remove(listener);
-    }
-
     /** Counts a handshake that ended. */
     public void record(HandshakeReport report) {
         if (report.isMisdirected()) {

@@ -53,11 +53,7 @@ final class AntiEntropy {
     private final Set<NodeId> changeSources = new LinkedHashSet<>();
 
     private long lastResponseAt;
-    private long started;
     private long completed;
-    private long timedOut;
-    private long sent;
-    private long received;
     private long unexpected;
 
     AntiEntropy(
@@ -90,7 +86,6 @@ final class AntiEntropy {
      */
     void syncWith(NodeId peer, long now) {
         if (current != null && now - lastResponseAt >= PREEMPT_AFTER_MILLIS) {
-            timedOut++;
             current = null;
         }
         startOrEnqueue(peer, now);
@@ -100,7 +95,6 @@ final class AntiEntropy {
     boolean abandonIfSilent(long millis, long now) {
         boolean silent = current != null && now - lastResponseAt >= millis;
         if (silent) {
-            timedOut++;
             end(now);
         }
         return silent;
@@ -108,7 +102,6 @@ final class AntiEntropy {
 
     /** Syncs with a peer at once, preempting any other session, and has it store the result. */
     void handOver(NodeId peer, long now) {
-        started++;
         start(peer, false, true, now);
     }
 
@@ -148,7 +141,6 @@ final class AntiEntropy {
 
     private void start(NodeId peer, long now) {
         ReplicaSummary summary = listener.summaryOf(peer);
-        started++;
         start(peer, summary != null && listener.needsArchive(summary), false, now);
     }
 
@@ -175,7 +167,6 @@ final class AntiEntropy {
 
     private void proceed(SyncRound round, @Nullable ReplicaSummary peerSummary, long now) {
         if (now - round.startedAt >= MAX_SESSION_MILLIS) {
-            timedOut++;
             end(now);
             return;
         }
@@ -317,7 +308,6 @@ final class AntiEntropy {
 
     /** Returns the positions of the entries that are refused. */
     private List<Integer> merge(NodeId from, List<ReplicaEntry> entries) {
-        received += entries.size();
         List<Integer> refused = new ArrayList<>();
         boolean changed = false;
         for (int i = 0; i < entries.size(); i++) {
@@ -358,28 +348,11 @@ final class AntiEntropy {
     }
 
     private void send(NodeId to, ReplicaMessage message, boolean withArchive) {
-        sent += message.entryCount();
         effects.send(to, new ReplicaEnvelope(message, listener.localSummary(withArchive)));
-    }
-
-    long started() {
-        return started;
     }
 
     long completed() {
         return completed;
-    }
-
-    long timedOut() {
-        return timedOut;
-    }
-
-    long sent() {
-        return sent;
-    }
-
-    long received() {
-        return received;
     }
 
     long unexpected() {

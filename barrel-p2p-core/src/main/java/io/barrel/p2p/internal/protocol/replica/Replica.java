@@ -298,29 +298,9 @@ public final class Replica {
         return table.remove(key);
     }
 
-    /** Sync sessions that this node initiated. */
-    public long sessionsStarted() {
-        return antiEntropy.started();
-    }
-
     /** Sync sessions that this node initiated and completed. */
     public long sessionsCompleted() {
         return antiEntropy.completed();
-    }
-
-    /** Sync sessions that this node initiated and that timed out. */
-    public long sessionsTimedOut() {
-        return antiEntropy.timedOut();
-    }
-
-    /** Entries sent in sync sessions, whichever node began them. */
-    public long entriesSent() {
-        return antiEntropy.sent();
-    }
-
-    /** Entries received in sync sessions, whichever node began them. */
-    public long entriesReceived() {
-        return antiEntropy.received();
     }
 
     /** Entries of other nodes that were refused. */

@@ -12,11 +12,6 @@ public sealed interface ReplicaMessage {
     /** The id of the sync session, chosen at random by the initiator; a response repeats it. */
     long session();
 
-    /** How many entries it contains. */
-    default int entryCount() {
-        return 0;
-    }
-
     /**
      * Asks where the receiver differs from the sender below these prefixes.
      *
@@ -50,26 +45,14 @@ public sealed interface ReplicaMessage {
      * @param after the last key that was considered in the next range; empty if none was
      */
     record Entries(long session, List<ReplicaEntry> entries, List<Long> wanted, int finished, ByteString after)
-            implements ReplicaMessage {
-
-        @Override
-        public int entryCount() {
-            return entries.size();
-        }
-    }
+            implements ReplicaMessage {}
 
     /**
      * Entries that the receiver lacks.
      *
      * @param entries 1 to 512, and about 256 KiB
      */
-    record Push(long session, List<ReplicaEntry> entries) implements ReplicaMessage {
-
-        @Override
-        public int entryCount() {
-            return entries.size();
-        }
-    }
+    record Push(long session, List<ReplicaEntry> entries) implements ReplicaMessage {}
 
     /**
      * Answers {@link Push}: the next one may be sent.

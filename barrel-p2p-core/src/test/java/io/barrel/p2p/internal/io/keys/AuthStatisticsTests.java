@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,19 +78,15 @@ class AuthStatisticsTests {
     }
 
     @Test
-    void listenersGetEveryHandshakeUntilTheyAreRemoved() {
+    void listenersGetEveryHandshakeAlthoughOneThrows() {
         List<HandshakeReport> received = new ArrayList<>();
-        Consumer<HandshakeReport> listener = received::add;
         statistics.addListener(report -> {
             throw new IllegalStateException("thrown on purpose");
         });
-        statistics.addListener(listener);
+        statistics.addListener(received::add);
         HandshakeReport report = report(false, AuthFailure.REJECTED, 3);
         statistics.record(report);
-        statistics.removeListener(listener);
-        statistics.record(report(true, null, 3));
         assertThat(received).containsExactly(report);
-        assertThat(statistics.incoming().ok()).isEqualTo(1);
     }
 
     @Test

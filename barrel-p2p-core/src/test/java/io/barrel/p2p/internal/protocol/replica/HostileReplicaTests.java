@@ -45,11 +45,13 @@ class HostileReplicaTests {
     private final List<ProtocolOutput> outputs = new ArrayList<>();
     private final Replica replica =
             new Replica(ReplicaConfig.DEFAULT, OPEN, new SplittableRandom(1), new RecordingEffects<>(outputs::add));
+    private final List<ReplicaMessage> allSent = new ArrayList<>();
     private long now;
 
     private void handle(ReplicaInput input) {
         outputs.clear();
         replica.handle(input, now);
+        sent().ifPresent(allSent::add);
     }
 
     private void receive(ReplicaMessage message) {
@@ -162,7 +164,7 @@ class HostileReplicaTests {
             return new Pushed(request.session());
         });
         assertThat(requests).isEqualTo(3);
-        assertThat(replica.entriesSent()).isEqualTo(20);
+        assertThat(allSent.stream().mapToInt(SyncMessages::entryCount).sum()).isEqualTo(20);
         assertThat(replica.unexpected()).isEqualTo(20);
     }
 
@@ -239,7 +241,7 @@ class HostileReplicaTests {
         handle(new NeighborUp(node("next")));
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 10; i++) {
-            assertThat(replica.sessionsTimedOut()).isZero();
+            assertThat(outputs).doesNotContain(new RecordingEffects.Cancel(new ReplicaTimer.SessionTimeout()));
             now += 29_999;
             handle(new ReplicaInput.TimerFired(new ReplicaTimer.SessionTimeout()));
             receive(request instanceof Compare compare ? differing(compare, random.nextLong()) : nothing(request));
@@ -247,7 +249,7 @@ class HostileReplicaTests {
         }
         now += 29_999;
         receive(request instanceof Compare compare ? differing(compare, random.nextLong()) : nothing(request));
-        assertThat(replica.sessionsTimedOut()).isEqualTo(1);
+        assertThat(replica.sessionsCompleted()).isZero();
         assertThat(outputs)
                 .anyMatch(output -> output instanceof RecordingEffects.Send send
                         && send.to().equals(node("next")));
@@ -262,7 +264,7 @@ class HostileReplicaTests {
             now += 30_000;
             handle(new ReplicaInput.TimerFired(new ReplicaTimer.SessionTimeout()));
         }
-        assertThat(replica.sessionsStarted()).isEqualTo(65);
+        assertThat(allSent).hasOnlyElementsOfType(Compare.class).hasSize(65);
     }
 
     @Property(tries = 200)

@@ -84,6 +84,8 @@ final class ReplicaNet {
         final AbsentMembers absent = new AbsentMembers();
         final PauseDetector pauses = new PauseDetector();
         long skew;
+        long entriesSent;
+        long entriesReceived;
 
         /** Whether its roster shows other members, though it may have no neighbour. */
         boolean hasPeers;
@@ -137,6 +139,8 @@ final class ReplicaNet {
                 neighbours.add(up.peer());
             } else if (input instanceof ReplicaInput.NeighborDown down) {
                 neighbours.remove(down.peer());
+            } else if (input instanceof ReplicaInput.Received received) {
+                entriesReceived += SyncMessages.entryCount(received.message());
             }
             if (!off) {
                 heartbeat();
@@ -174,6 +178,8 @@ final class ReplicaNet {
         private void act(ProtocolOutput output) {
             outputs.add(output);
             if (output instanceof RecordingEffects.Send send) {
+                entriesSent += SyncMessages.entryCount(
+                        send.message(ReplicaEnvelope.class).message());
                 send(send);
             } else if (output instanceof ReplicaOutput.Broadcast broadcast) {
                 broadcast(broadcast);

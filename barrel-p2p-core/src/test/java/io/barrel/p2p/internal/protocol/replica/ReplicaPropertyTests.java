@@ -129,7 +129,7 @@ class ReplicaPropertyTests {
         assertThat(a.content()).isEqualTo(b.content());
         assertThat(a.replica.digest()).isEqualTo(b.replica.digest());
         assertThat(a.replica.sessionsCompleted()).isEqualTo(1);
-        assertThat(a.replica.entriesSent() + b.replica.entriesSent()).isEqualTo(travelling);
+        assertThat(a.entriesSent + b.entriesSent).isEqualTo(travelling);
         assertThat(a.replica.unexpected() + b.replica.unexpected()).isZero();
     }
 

@@ -163,7 +163,7 @@ class ReplicaTests {
         a.handle(new NeighborUp(b.id));
         net.run(Duration.ofSeconds(5));
         assertThat(a.replica.digest()).isEqualTo(b.replica.digest());
-        assertThat(a.replica.entriesReceived()).isEqualTo(20_000);
+        assertThat(a.entriesReceived).isEqualTo(20_000);
         assertThat(net.messages).hasSizeLessThanOrEqualTo(2 * (20_000 / 512 + 3));
     }
 
@@ -175,7 +175,7 @@ class ReplicaTests {
         a.handle(new NeighborUp(b.id));
         net.run(Duration.ofSeconds(5));
         assertThat(b.replica.digest()).isEqualTo(a.replica.digest());
-        assertThat(a.replica.entriesSent()).isEqualTo(20_000);
+        assertThat(a.entriesSent).isEqualTo(20_000);
         assertThat(net.messages).hasSizeLessThanOrEqualTo(2 * (20_000 / 512 + 3));
         assertThat(b.outputs(Broadcast.class)).isEmpty();
         assertThat(b.outputs(Changed.class)).hasSize(20_000);
@@ -196,8 +196,8 @@ class ReplicaTests {
         net.run(SECOND);
         assertThat(a.replica.size()).isEqualTo(40);
         assertThat(b.replica.digest()).isEqualTo(a.replica.digest());
-        assertThat(a.replica.entriesSent()).isEqualTo(15);
-        assertThat(b.replica.entriesSent()).isEqualTo(15);
+        assertThat(a.entriesSent).isEqualTo(15);
+        assertThat(b.entriesSent).isEqualTo(15);
     }
 
     @Test
@@ -272,9 +272,8 @@ class ReplicaTests {
         a.handle(new NeighborUp(node("silent")));
         a.handle(new NeighborUp(b.id));
         net.run(Duration.ofMillis(29_999));
-        assertThat(a.replica.sessionsTimedOut()).isZero();
+        assertThat(a.replica.sessionsCompleted()).isZero();
         net.run(Duration.ofMillis(10));
-        assertThat(a.replica.sessionsTimedOut()).isEqualTo(1);
         assertThat(a.replica.sessionsCompleted()).isEqualTo(1);
     }
 
@@ -292,7 +291,6 @@ class ReplicaTests {
                 .extracting(RecordingEffects.Send::to)
                 .containsExactly(node("silent"), b.id);
         assertThat(a.replica.sessionsCompleted()).isEqualTo(1);
-        assertThat(a.replica.sessionsTimedOut()).isZero();
         assertThat(a.outputs).contains(new Cancel(new ReplicaTimer.SessionTimeout()));
     }
 

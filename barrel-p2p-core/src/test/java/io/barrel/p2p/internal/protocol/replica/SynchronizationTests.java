@@ -88,7 +88,7 @@ class SynchronizationTests {
         Node joiner = net.start("joiner", Map.of());
         assertThat(entriesWhenSynchronized(joiner)).isEqualTo(5_000);
         net.run(Duration.ofSeconds(5));
-        assertThat(joiner.replica.entriesReceived()).isEqualTo(5_000);
+        assertThat(joiner.entriesReceived).isEqualTo(5_000);
     }
 
     @Test
@@ -280,12 +280,12 @@ class SynchronizationTests {
         net.dataBytes = 100_000;
         Node small = net.start("small", Map.of());
         net.run(Duration.ofMinutes(1));
-        long sent = founder.replica.entriesSent();
+        long sent = founder.entriesSent;
         net.run(Duration.ofMinutes(10));
 
         assertThat(small.replica.sync().phase()).isEqualTo(Phase.FULL);
         assertThat(small.replica.sync().memory().used()).isBetween(100_000L, 125_000L);
-        assertThat(founder.replica.entriesSent()).isEqualTo(sent);
+        assertThat(founder.entriesSent).isEqualTo(sent);
         assertThat(founder.isSynchronized()).isTrue();
         assertThat(handOver(founder, small)).isEqualTo(Receipt.REFUSED);
     }

@@ -16,6 +16,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaInput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaTimer;
 import io.barrel.p2p.internal.protocol.replica.StandaloneReplica;
 import io.barrel.p2p.internal.protocol.replica.StatePorts;
+import io.barrel.p2p.internal.protocol.replica.SyncMessages;
 import io.barrel.p2p.internal.protocol.replica.SyncPorts;
 import io.barrel.p2p.internal.protocol.replica.SyncView;
 import io.barrel.p2p.internal.shaded.protobuf.ByteString;
@@ -114,7 +115,8 @@ class FinishedReminders {
             } else if (output instanceof RecordingEffects.Cancel cancel) {
                 timers.remove(cancel.timer());
             } else if (output instanceof RecordingEffects.Send send) {
-                compared += send.message(ReplicaEnvelope.class).message().entryCount();
+                compared += SyncMessages.entryCount(
+                        send.message(ReplicaEnvelope.class).message());
                 Node to = nodes.get(1 - nodes.indexOf(this));
                 messages.add(() -> to.replica.handle(
                         new ReplicaInput.Received(
