@@ -235,6 +235,8 @@ class ReminderSimTests {
             while (watch.runs().size() == i) {
                 cluster.settle(Duration.ofMillis(50));
             }
+            // An attempt counts only if its start has reached another node.
+            cluster.settle(Duration.ofMillis(100));
             cluster.crash(node(watch.runs().get(i).node));
         }
         cluster.settle(Duration.ofHours(1));
