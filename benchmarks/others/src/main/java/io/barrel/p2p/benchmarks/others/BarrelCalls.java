@@ -10,11 +10,16 @@ final class BarrelCalls implements Calls {
 
     @Override
     public String listen(Path directory) {
-        return Nodes.contact(Nodes.startCalled(Nodes.CALLED, directory));
+        return Nodes.contact(Nodes.startCalled(Nodes.CALLED, ofThisProcess(directory)));
     }
 
     @Override
     public Side call(Path directory, String contact) throws InterruptedException {
-        return new NodeSide(directory, contact, contact);
+        return new NodeSide(ofThisProcess(directory), contact, contact);
+    }
+
+    /** The nodes of a {@link Baseline} run at the same time. */
+    private static Path ofThisProcess(Path directory) {
+        return directory.resolve(Long.toString(ProcessHandle.current().pid()));
     }
 }

@@ -3,11 +3,13 @@ package io.barrel.p2p.benchmarks.others;
 import io.barrel.p2p.benchmarks.Jvm;
 import io.barrel.p2p.benchmarks.Settings;
 import io.barrel.p2p.benchmarks.WorkDirectory;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Processes that end together, and a directory that all of them know. */
@@ -15,6 +17,12 @@ final class Children implements AutoCloseable {
 
     /** Further options for Java, such as those of a profiler. */
     private static final String MORE_OPTIONS = System.getProperty("bench.options", "");
+
+    /** That of this process. */
+    static final List<Path> CLASS_PATH = Stream.of(
+                    System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .map(Path::of)
+            .toList();
 
     private final WorkDirectory work;
     private final Path log;
@@ -49,21 +57,30 @@ final class Children implements AutoCloseable {
      * @param more what the role takes
      */
     Child start(List<String> launcher, Contender contender, String role, List<String> more) throws IOException {
-        List<String> arguments = Stream.concat(
-                        Stream.of(contender.name(), role, work.path().toString()), more.stream())
-                .toList();
-        ProcessBuilder builder = Jvm.of(
-                Worker.class,
-                Stream.concat(Child.ACCESS.stream(), options.stream()).toList(),
-                arguments);
+        ProcessBuilder builder = worker(contender, role, more);
         builder.command().addAll(0, launcher);
         return start(builder);
     }
 
+    /** The command of a {@link Worker}. */
+    ProcessBuilder worker(Contender contender, String role, List<String> more) {
+        List<String> arguments = Stream.concat(
+                        Stream.of(contender.name(), role, work.path().toString()), more.stream())
+                .toList();
+        return Jvm.of(
+                Worker.class,
+                Stream.concat(Child.ACCESS.stream(), options.stream()).toList(),
+                arguments);
+    }
+
     /** Starts a program with a class path of its own. */
-    Child start(Class<?> program, String classPath, List<String> arguments) throws IOException {
-        ProcessBuilder builder = Jvm.of(program, options, arguments);
-        builder.command().set(builder.command().indexOf("-classpath") + 1, classPath);
+    Child start(Class<?> program, List<Path> classPath, List<String> arguments) throws IOException {
+        return start(Jvm.of(program, options, arguments), classPath);
+    }
+
+    Child start(ProcessBuilder builder, List<Path> classPath) throws IOException {
+        String joined = classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        builder.command().set(builder.command().indexOf("-classpath") + 1, joined);
         return start(builder);
     }
 

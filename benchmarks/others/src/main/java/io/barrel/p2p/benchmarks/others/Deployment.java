@@ -1,12 +1,9 @@
 package io.barrel.p2p.benchmarks.others;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The processes of one {@link Variant}: each {@link PacedApplication}, followed by the server that they need, if any. */
@@ -23,14 +20,12 @@ record Deployment(List<Child> applications, List<Child> processes) {
         List<InetSocketAddress> addresses = Place.free(middleware.applications());
         List<Child> servers =
                 middleware == Middleware.REDIS ? List.of(redis(addresses.get(0).getPort(), children)) : List.of();
-        String classPath =
-                variant.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         List<Child> applications = new ArrayList<>();
         for (InetSocketAddress address : addresses) {
             List<String> arguments = new ArrayList<>(
                     List.of(middleware.name(), children.directory().toString()));
             arguments.addAll(Place.arguments(address, addresses));
-            applications.add(children.start(PacedApplication.class, classPath, arguments));
+            applications.add(children.start(PacedApplication.class, variant.classPath(), arguments));
         }
         applications.forEach(application -> application.ask("started"));
         applications.forEach(application -> application.ask("connected"));

@@ -1,6 +1,5 @@
 package io.barrel.p2p.benchmarks.others;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -49,8 +48,7 @@ enum Middleware {
 
     /** The class path of this process without the other systems, so that Spring Boot configures none of them. */
     List<Path> classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                .map(Path::of)
+        return Children.CLASS_PATH.stream()
                 .filter(entry -> includes(entry.getFileName().toString()))
                 .toList();
     }

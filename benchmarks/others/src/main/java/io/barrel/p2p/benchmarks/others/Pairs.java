@@ -5,14 +5,16 @@ import io.barrel.p2p.benchmarks.Settings;
 import io.barrel.p2p.benchmarks.Workload.Figure;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Measures messages between two processes over loopback, with each system in turn (benchmarks/README.md). For the warm figures, each has two processes
@@ -29,13 +31,30 @@ public final class Pairs {
     private final Settings settings = Settings.ofSystem();
 
     /** Each round begins with the next one. One that fails is left out from then on. */
-    private final List<Contender> order = new ArrayList<>(Chosen.of("bench.systems", Contender.class));
+    private final List<Column> order = new ArrayList<>(Column.chosen());
 
     private final Results results =
-            new Results(order.stream().map(Contender::title).toList());
-    private final Map<Contender, Child> warmCallers = new EnumMap<>(Contender.class);
+            new Results(order.stream().map(Column::title).toList());
+    private final Map<Column, Child> warmCallers = new HashMap<>();
 
     private Pairs() {}
+
+    /** A system, and the jars that it runs with. */
+    private record Column(String title, Contender contender, List<Path> classPath) {
+
+        static List<Column> chosen() {
+            Stream<Column> systems = Chosen.of("bench.systems", Contender.class).stream()
+                    .map(contender -> new Column(contender.title(), contender, Children.CLASS_PATH));
+            Stream<Column> baselines = Baseline.chosen()
+                    .map(baseline ->
+                            new Column(baseline.title(), Contender.BARREL, baseline.replaceIn(Children.CLASS_PATH)));
+            return Stream.concat(systems, baselines).toList();
+        }
+
+        Child start(Children children, String role, List<String> arguments) throws IOException {
+            return children.start(children.worker(contender, role, arguments), classPath);
+        }
+    }
 
     /** The names of the {@link Pair#MESSAGES}. */
     private enum Row {
@@ -54,7 +73,7 @@ public final class Pairs {
 
     /** Something that is done with each system. */
     private interface Step {
-        void take(Contender contender) throws IOException, GeneralSecurityException;
+        void take(Column column) throws IOException, GeneralSecurityException;
     }
 
     /** Measures with the settings of the system properties, and prints the results. */
@@ -65,60 +84,60 @@ public final class Pairs {
     private void run() throws IOException, GeneralSecurityException {
         try (Children children = Children.create(settings, OPTIONS)) {
             if (settings.rounds() > 0) {
-                inTurn(1, contender -> warmCallers.put(contender, caller(contender, children)));
+                inTurn(1, column -> warmCallers.put(column, caller(column, children)));
             }
             for (Row row : Chosen.of("bench.rows", Row.class)) {
                 if (settings.rounds() > 0) {
                     warm(row);
                 }
-                inTurn(FRESH_ROUNDS, contender -> fresh(row, contender));
+                inTurn(FRESH_ROUNDS, column -> fresh(row, column));
             }
         }
         System.out.println(Files.readString(settings.output()));
     }
 
     private void warm(Row row) throws IOException, GeneralSecurityException {
-        inTurn(1, contender -> warmCaller(contender).ask(CallerRole.request(row.workload, settings.warmup())));
-        inTurn(settings.rounds(), contender -> measure(row, contender, warmCaller(contender), settings.time(), ""));
+        inTurn(1, column -> warmCaller(column).ask(CallerRole.request(row.workload, settings.warmup())));
+        inTurn(settings.rounds(), column -> measure(row, column, warmCaller(column), settings.time(), ""));
     }
 
-    private Child warmCaller(Contender contender) {
-        return Objects.requireNonNull(warmCallers.get(contender));
+    private Child warmCaller(Column column) {
+        return Objects.requireNonNull(warmCallers.get(column));
     }
 
-    private void fresh(Row row, Contender contender) throws IOException, GeneralSecurityException {
+    private void fresh(Row row, Column column) throws IOException, GeneralSecurityException {
         try (Children children = Children.create(settings, OPTIONS)) {
-            measure(row, contender, caller(contender, children), FIRST, ", first " + FIRST.toSeconds() + " s");
+            measure(row, column, caller(column, children), FIRST, ", first " + FIRST.toSeconds() + " s");
         }
     }
 
     /** Starts both processes, and returns when the caller is connected. */
-    private static Child caller(Contender contender, Children children) throws IOException {
-        Child called = children.start(List.of(), contender, CalledRole.KIND, List.of());
-        Child caller = children.start(List.of(), contender, CallerRole.KIND, List.of(called.ask("contact")));
+    private static Child caller(Column column, Children children) throws IOException {
+        Child called = column.start(children, CalledRole.KIND, List.of());
+        Child caller = column.start(children, CallerRole.KIND, List.of(called.ask("contact")));
         caller.ask(CallerRole.READY);
         return caller;
     }
 
-    private void measure(Row row, Contender contender, Child caller, Duration time, String when) {
+    private void measure(Row row, Column column, Child caller, Duration time, String when) {
         String[] values = caller.ask(CallerRole.request(row.workload, time)).split(" ", -1);
         List<Figure> figures = Pair.MESSAGES.get(row.workload).figures();
         for (int i = 0; i < values.length; i++) {
             Figure figure =
                     new Figure(figures.get(i).what() + when, figures.get(i).unit());
-            results.of(contender.title()).add(figure, Double.parseDouble(values[i]));
+            results.of(column.title()).add(figure, Double.parseDouble(values[i]));
         }
     }
 
     /** In turn, so that a disturbance of the machine affects all. */
     private void inTurn(int rounds, Step step) throws IOException, GeneralSecurityException {
         for (int round = 0; round < rounds; round++) {
-            for (Contender contender : List.copyOf(order)) {
+            for (Column column : List.copyOf(order)) {
                 try {
-                    step.take(contender);
+                    step.take(column);
                 } catch (IllegalStateException e) {
-                    order.remove(contender);
-                    results.fail(contender.title(), e);
+                    order.remove(column);
+                    results.fail(column.title(), e);
                 }
             }
             Collections.rotate(order, -1);
