@@ -46,7 +46,7 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration
 @EnableConfigurationProperties({P2pProperties.class, ProblemProperties.class})
 @ConditionalOnSwitch("barrel.p2p.enabled")
-@Import({SecurityConfiguration.class, ClassPreloader.class})
+@Import(SecurityConfiguration.class)
 public final class P2pAutoConfiguration {
 
     /** Static, because it is needed as soon as the first properties are bound. */

@@ -57,7 +57,7 @@ class P2pAutoConfigurationTests {
     @Test
     void partsOfTheNodeAreBeans() {
         runner.run(context -> {
-            assertThat(context).hasSingleBean(BarrelP2pConfig.class).hasSingleBean(ClassPreloader.class);
+            assertThat(context).hasSingleBean(BarrelP2pConfig.class);
             assertThat(context.getBean(Membership.class)).isSameAs(mock.membership);
             assertThat(context.getBean(Gossip.class)).isSameAs(mock.gossip);
             assertThat(context.getBean(Messaging.class)).isSameAs(mock.messaging);
@@ -81,7 +81,6 @@ class P2pAutoConfigurationTests {
                             .doesNotHaveBean(Messaging.class)
                             .doesNotHaveBean(ServiceRegistry.class)
                             .doesNotHaveBean(P2pEngineLifecycle.class)
-                            .doesNotHaveBean(ClassPreloader.class)
                             .doesNotHaveBean(P2pEndpoint.class)
                             .doesNotHaveBean(P2pHealthIndicator.class)
                             .doesNotHaveBean(P2pInfoContributor.class)
