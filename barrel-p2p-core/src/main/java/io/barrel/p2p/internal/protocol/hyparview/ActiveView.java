@@ -4,6 +4,7 @@ import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ final class ActiveView {
         private long edge;
         private final long since;
         private long shuffledAt;
+        private OptionalLong crossedEdge = OptionalLong.empty();
 
         private Neighbor(Peer peer, long edge, long since) {
             this.peer = peer;
@@ -54,6 +56,15 @@ final class ActiveView {
         void update(Peer newPeer, long newEdge) {
             peer = newPeer;
             edge = newEdge;
+        }
+
+        /** Remembers the unused one of two proposals that crossed. It may still arrive over a superseded link. */
+        void markCrossed(long unusedEdge) {
+            crossedEdge = OptionalLong.of(unusedEdge);
+        }
+
+        boolean isCrossed(long otherEdge) {
+            return otherEdge != edge && crossedEdge.equals(OptionalLong.of(otherEdge));
         }
 
         void markShuffled(long now) {

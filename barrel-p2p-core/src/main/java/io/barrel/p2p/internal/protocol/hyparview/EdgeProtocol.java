@@ -11,6 +11,7 @@ import io.barrel.p2p.internal.protocol.hyparview.MembershipMessage.NeighborReply
 import io.barrel.p2p.internal.protocol.hyparview.PeerViews.Disposition;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,26 +84,38 @@ final class EdgeProtocol {
     }
 
     private boolean accept(Peer from, long edge, @Nullable Proposal local, boolean newcomer, long now) {
-        if (local != null) {
-            requests.withdraw(local);
+        Neighbor known = active.get(from.node());
+        if (known != null && known.isCrossed(edge)) {
+            return false;
         }
         boolean entered = views.addActive(from, edge, newcomer, now);
+        withdrawCrossed(local);
         context.send(from.node(), new NeighborReply(edge, true));
         return entered;
     }
 
     private void acceptInsteadOf(Neighbor farther, Peer from, long edge, @Nullable Proposal local, long now) {
-        if (local != null) {
-            requests.withdraw(local);
-        }
         context.send(from.node(), new NeighborReply(edge, true, farther.peer()));
         views.replaceActive(farther, null, from, edge, now);
+        withdrawCrossed(local);
+    }
+
+    private void withdrawCrossed(@Nullable Proposal local) {
+        if (local != null) {
+            requests.withdraw(local);
+            Objects.requireNonNull(active.get(local.node())).markCrossed(local.edge());
+        }
     }
 
     void onNeighborReply(Peer from, long edge, boolean accepted, @Nullable Peer displaced, long now) {
         Proposal local = requests.proposalTo(from.node());
         if (local == null || !local.isSent() || local.edge() != edge) {
-            if (accepted && !active.hasEdge(from.node(), edge)) {
+            Neighbor known = active.get(from.node());
+            if (accepted && known != null && known.isCrossed(edge)) {
+                // Our reply overtook the withdrawn proposal, so the peer took that for a new one.
+                known.markCrossed(known.edge());
+                known.update(from, edge);
+            } else if (accepted && !active.hasEdge(from.node(), edge)) {
                 context.send(from.node(), new Disconnect(edge, Disconnect.Reason.UNKNOWN_EDGE));
             }
             return;

@@ -186,7 +186,11 @@ public final class HyParView {
         if (views.active().hasEdge(from, edge)) {
             return true;
         }
-        sendUnknownEdge(from, edge, Disconnect.Reason.UNKNOWN_EDGE, now);
+        // The use of a proposed edge may overtake the reply, if the link is replaced between them.
+        EdgeProposals.Proposal local = requests.proposalTo(from);
+        if (local == null || local.edge() != edge) {
+            sendUnknownEdge(from, edge, Disconnect.Reason.UNKNOWN_EDGE, now);
+        }
         return false;
     }
 

@@ -26,10 +26,14 @@ final class HyParViewFixture {
     private long checkAt;
 
     HyParViewFixture(HyParViewConfig config) {
+        this(SELF, config, new SplittableRandom(7));
+    }
+
+    HyParViewFixture(Peer self, HyParViewConfig config, SplittableRandom random) {
         view = new HyParView(
-                SELF,
+                self,
                 config,
-                new SplittableRandom(7),
+                random,
                 node -> rtts.getOrDefault(node, 0L),
                 banned -> false,
                 new RecordingEffects<>(outputs::add));
