@@ -5,7 +5,7 @@
 
     <groupId>io.barrel.p2p</groupId>
     <artifactId>barrel-p2p-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <packaging>pom</packaging>
 
     <name>Barrel P2P for Spring</name>
@@ -30,6 +30,9 @@
     </modules>
 
     <properties>
+        <!-- The version of all modules. -->
+        <revision>0.1.0-SNAPSHOT</revision>
+
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
         <maven.javadoc.failOnWarnings>true</maven.javadoc.failOnWarnings>

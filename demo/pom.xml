@@ -3,9 +3,12 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
     <modelVersion>4.0.0</modelVersion>
 
-    <groupId>io.barrel.p2p</groupId>
+    <parent>
+        <groupId>io.barrel.p2p</groupId>
+        <artifactId>barrel-p2p-parent</artifactId>
+        <version>${revision}</version>
+    </parent>
     <artifactId>barrel-p2p-demo</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
     <packaging>pom</packaging>
 
     <name>Barrel P2P Demo</name>
@@ -42,7 +45,6 @@
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
-                <version>3.6.4</version>
                 <executions>
                     <execution>
                         <id>nodes</id>

@@ -1,10 +1,10 @@
-# An image of the sample application. Build it from the root of the repository, after `./mvnw -pl sample-app -am package -DskipTests`:
+# An image of the sample application. Build it from the root of the repository, after `./mvnw -pl sample-app -am clean package -DskipTests`:
 #   docker build -f deploy/Dockerfile -t barrel-p2p-sample .
 # It runs on the maintained QUIC codec, without the archived one, which scanners do not report: see sample-app/pom.xml and SECURITY.md.
 ARG JAVA=25
 
 FROM eclipse-temurin:${JAVA}-jre AS layers
-ARG JAR=sample-app/target/sample-app-0.1.0-SNAPSHOT.jar
+ARG JAR=sample-app/target/sample-app-*.jar
 WORKDIR /layers
 COPY ${JAR} app.jar
 RUN ["java", "-Djarmode=tools", "-jar", "app.jar", "extract", "--layers", "--destination", "extracted"]

@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.barrel.p2p</groupId>
         <artifactId>barrel-p2p-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>${revision}</version>
     </parent>
     <artifactId>sample-app</artifactId>
 

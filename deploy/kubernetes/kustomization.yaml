@@ -23,4 +23,4 @@ secretGenerator:
 images:
   - name: barrel-p2p-sample
     newName: registry.example.org/barrel-p2p-sample
-    newTag: 0.1.0-SNAPSHOT
+    newTag: v1

@@ -26,7 +26,7 @@ class TestYourAppPageTests {
         String xml = first("```xml\n(.*?)```", Files.readString(PAGE)).group(1);
         String pom = Files.readString(Path.of("pom.xml"));
 
-        assertThat(pom).contains(element(xml, "artifactId"), element(xml, "version"), element(xml, "groupId"));
+        assertThat(pom).contains(element(xml, "artifactId"), element(xml, "groupId"));
     }
 
     private static String element(String xml, String name) {

@@ -155,8 +155,7 @@ class DeployToolsIT {
                 .findFirst()
                 .orElseThrow()
                 .at("/spec/template/spec/containers/0");
-        assertThat(container.path("image").asString())
-                .isEqualTo("registry.example.org/barrel-p2p-sample:0.1.0-SNAPSHOT");
+        assertThat(container.path("image").asString()).isEqualTo("registry.example.org/barrel-p2p-sample:v1");
         assertThat(rendered)
                 .filteredOn(object -> object.at("/metadata/name")
                         .asString()

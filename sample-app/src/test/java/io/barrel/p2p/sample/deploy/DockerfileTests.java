@@ -62,7 +62,6 @@ class DockerfileTests {
                 .filter(line -> !line.startsWith("#"))
                 .toList();
 
-        assertThat(ignored).containsExactly("*", "!sample-app/target/sample-app-*.jar");
-        assertThat(jar).matches("sample-app/target/sample-app-\\d.*\\.jar");
+        assertThat(ignored).containsExactly("*", "!" + jar);
     }
 }

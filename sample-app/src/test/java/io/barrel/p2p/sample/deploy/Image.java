@@ -2,8 +2,10 @@ package io.barrel.p2p.sample.deploy;
 
 import io.barrel.p2p.sample.NodeProcess;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,12 +70,26 @@ final class Image {
         boolean fromStage = words[0].startsWith("--from=");
         Path source = fromStage
                 ? within(stages.resolve(words[0].substring("--from=".length())), words[1])
-                : DeployFiles.PROJECT.resolve(words[0]);
+                : onlyMatch(words[0]);
         Path target = workDirectory.resolve(words[words.length - 1]).normalize();
         if (!Files.exists(source)) {
             throw new IOException("COPY of what is not there: " + source);
         }
         FileSystemUtils.copyRecursively(source, target);
+    }
+
+    /** The file of the build context that matches a path with wildcards in its last name. */
+    private static Path onlyMatch(String path) throws IOException {
+        int name = path.lastIndexOf('/') + 1;
+        Path directory = DeployFiles.PROJECT.resolve(path.substring(0, name));
+        List<Path> matches = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, path.substring(name))) {
+            files.forEach(matches::add);
+        }
+        if (matches.size() != 1) {
+            throw new IOException("COPY of " + path + " needs one file, found " + matches);
+        }
+        return matches.get(0);
     }
 
     private static void run(List<String> command, Path root, Path workDirectory) throws IOException {

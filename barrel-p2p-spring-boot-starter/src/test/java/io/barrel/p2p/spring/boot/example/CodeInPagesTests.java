@@ -2,6 +2,7 @@ package io.barrel.p2p.spring.boot.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.p2p.internal.runtime.engine.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,6 +97,7 @@ class CodeInPagesTests {
     @Test
     void dependenciesOfPagesAreModulesOfThisProject() throws IOException {
         List<String> parent = elements(Files.readString(Page.PROJECT.resolve("pom.xml")));
+        String version = Version.current().replaceFirst("\\+.*", "");
         Set<String> modules = new TreeSet<>();
         for (Path module : modules()) {
             modules.add(module.getFileName().toString());
@@ -108,7 +110,7 @@ class CodeInPagesTests {
                     List<String> shown = elements(dependency.group());
                     if (shown.get(0).equals(parent.get(0))) {
                         assertThat(modules).contains(shown.get(1));
-                        assertThat(shown.get(2)).isEqualTo(parent.get(2));
+                        assertThat(shown.get(2)).isEqualTo(version);
                         own++;
                     }
                 }

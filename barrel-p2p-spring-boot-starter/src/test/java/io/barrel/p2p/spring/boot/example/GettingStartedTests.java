@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.spring.boot.NodeApplication;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,23 +34,6 @@ class GettingStartedTests {
 
     private static final String PAGE = "getting-started.md";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
-
-    @Test
-    void dependencyIsThisModule() throws IOException {
-        String pom = Files.readString(Path.of("pom.xml"));
-        String shown = Page.of(PAGE).blocks("xml").get(0);
-        String dependency = shown.substring(shown.indexOf("<groupId>io.barrel.p2p"));
-        for (String element : List.of("groupId", "artifactId", "version")) {
-            String text = element(dependency, element);
-            assertThat(pom).contains("<" + element + ">" + text + "</" + element + ">");
-        }
-    }
-
-    private static String element(String xml, String name) {
-        Matcher matcher = Pattern.compile("<" + name + ">(.*)</" + name + ">").matcher(xml);
-        assertThat(matcher.find()).as(name).isTrue();
-        return matcher.group(1);
-    }
 
     @Test
     void listenerIsTheOneThatIsCompiledHere() throws IOException {
