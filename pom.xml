@@ -32,6 +32,8 @@
     <properties>
         <!-- The version of all modules. -->
         <revision>0.1.0-SNAPSHOT</revision>
+        <!-- Counts releases, because the first ones share a version. Nodes report both, as version+number. -->
+        <release.number>4</release.number>
 
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
@@ -281,6 +283,10 @@
         <resources>
             <resource>
                 <directory>src/main/resources</directory>
+            </resource>
+            <resource>
+                <directory>src/main/resources-filtered</directory>
+                <filtering>true</filtering>
             </resource>
             <resource>
                 <directory>${maven.multiModuleProjectDirectory}</directory>

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateSince when that state began
  * @param incarnation increased by each start
  * @param fingerprint of its identity, lower-case hex
- * @param version of this library
+ * @param version of this library, with the number of the release, such as {@code 0.2.0+5}
  * @param startedAt when it was started
  * @param dataDir its data directory
  * @param attempts the results of the contacts it tried last, while it has no neighbours or their refusals keep it from its first

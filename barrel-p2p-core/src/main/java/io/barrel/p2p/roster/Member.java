@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param since when another node, or the member itself, set the status, by the clock of that node
  * @param accuser the node that could not reach it; null while it is alive or if it left
  * @param reason how the accuser noticed that; null while it is alive or if it left
- * @param version of its software, such as {@code 0.2.0}; null if it is not known, because an earlier version does not send
- *     it
+ * @param version of its software, such as {@code 0.2.0+5}, where the suffix numbers the releases from the fourth on;
+ *     null if its release does not send it
  */
 public record Member(
         NodeId node,

@@ -12,7 +12,10 @@ public final class Version {
 
     private Version() {}
 
-    /** The version, such as {@code 0.2.0}. */
+    /**
+     * The version and the number of the release, such as {@code 0.2.0+5}. Starters of other releases call this to
+     * detect a mismatch, so it must not move.
+     */
     public static String current() {
         return CURRENT;
     }

@@ -21,6 +21,7 @@ final class NodeRuntimeHints implements RuntimeHintsRegistrar {
         hints.resources()
                 .registerPattern("io/barrel/p2p/internal/runtime/engine/version.properties")
                 .registerPattern("META-INF/spring/" + AutoConfiguration.class.getName() + ".imports");
+        hints.resources().registerResource(CoreVersionCheck.STARTER_VERSION);
         KnownProperties.configurations().forEach(type -> hints.reflection().registerType(type));
         BindableRuntimeHintsRegistrar.forTypes(KnownProperties.types()).registerHints(hints);
         // Its package differs between JDKs.

@@ -136,6 +136,8 @@ class RuntimeHintsTests {
         String version = Version.class.getPackageName().replace('.', '/') + "/version.properties";
         assertThat(Version.class.getClassLoader().getResource(version)).isNotNull();
         assertHint(RuntimeHintsPredicates.resource().forResource(version));
+        String starter = CoreVersionCheck.class.getPackageName().replace('.', '/');
+        assertHint(RuntimeHintsPredicates.resource().forResource(starter + "/version.properties"));
         String console = P2pEndpoint.class.getPackageName().replace('.', '/') + "/console";
         assertHint(RuntimeHintsPredicates.resource().forResource(console + "/index.html"));
         assertHint(RuntimeHintsPredicates.resource().forResource(console + "/console.js"));
