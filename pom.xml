@@ -23,6 +23,7 @@
         <module>barrel-p2p-test</module>
         <module>browser-tests</module>
         <module>barrel-p2p-spring-boot-starter</module>
+        <module>barrel-p2p-bom</module>
         <module>sample-app</module>
         <module>benchmarks</module>
         <!-- Last: runs fresh Maven projects against the artifacts of the modules above. -->

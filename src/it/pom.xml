@@ -25,6 +25,12 @@
     <dependencies>
         <dependency>
             <groupId>io.barrel.p2p</groupId>
+            <artifactId>barrel-p2p-bom</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+        </dependency>
+        <dependency>
+            <groupId>io.barrel.p2p</groupId>
             <artifactId>barrel-p2p-spring-boot-starter</artifactId>
         </dependency>
         <dependency>

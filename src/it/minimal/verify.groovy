@@ -11,7 +11,8 @@ assert !log.contains('Tomcat') && !new File(basedir, 'target/data/store').exists
 
 // What would be published: the jars beside the one this project was built with, and the model it was built with.
 def root = basedir.toPath().resolve('../../../..')
-for (module in ['barrel-p2p-core', 'barrel-p2p-netty-quic', 'barrel-p2p-spring-boot-starter', 'barrel-p2p-test']) {
+def modules = ['barrel-p2p-core', 'barrel-p2p-netty-quic', 'barrel-p2p-spring-boot-starter', 'barrel-p2p-test']
+for (module in modules) {
     def installed = new File(localRepositoryPath, "io/barrel/p2p/$module").listFiles().find { it.directory }
     def entries = { String suffix ->
         new ZipFile(root.resolve("$module/target/$module-${installed.name}${suffix}.jar").toFile()).withCloseable { jar ->
@@ -31,3 +32,10 @@ for (module in ['barrel-p2p-core', 'barrel-p2p-netty-quic', 'barrel-p2p-spring-b
         assert it.scope.text() in (it.artifactId == 'protobuf-java' ? ['provided'] : ['compile', 'runtime'])
     }
 }
+
+def bomDirectory = new File(localRepositoryPath, 'io/barrel/p2p/barrel-p2p-bom').listFiles().find { it.directory }
+def version = bomDirectory.name
+def bom = new XmlSlurper().parse(new File(bomDirectory, "barrel-p2p-bom-${version}.pom"))
+assert bom.parent.isEmpty() && bom.dependencies.isEmpty()
+assert bom.dependencyManagement.dependencies.dependency.collect { [it.artifactId, it.version]*.text() } ==
+        modules.collect { [it, version] }

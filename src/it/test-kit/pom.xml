@@ -18,6 +18,18 @@
         <java.version>17</java.version>
     </properties>
 
+    <dependencyManagement>
+        <dependencies>
+            <dependency>
+                <groupId>io.barrel.p2p</groupId>
+                <artifactId>barrel-p2p-bom</artifactId>
+                <version>@project.version@</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>org.springframework.boot</groupId>
@@ -26,13 +38,11 @@
         <dependency>
             <groupId>io.barrel.p2p</groupId>
             <artifactId>barrel-p2p-spring-boot-starter</artifactId>
-            <version>@project.version@</version>
         </dependency>
 
         <dependency>
             <groupId>io.barrel.p2p</groupId>
             <artifactId>barrel-p2p-test</artifactId>
-            <version>@project.version@</version>
             <scope>test</scope>
         </dependency>
         <dependency>
