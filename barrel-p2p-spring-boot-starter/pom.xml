@@ -287,6 +287,38 @@
             </plugin>
             <plugin>
                 <artifactId>maven-javadoc-plugin</artifactId>
+                <!-- Only the types of docs/reference/stability.md; src/it/minimal compares the two. -->
+                <configuration>
+                    <!-- The other types come from the jar, not from the source path: javadoc 17 crashes on the source
+                         of an excluded record with a nested type. -->
+                    <legacyMode>true</legacyMode>
+                    <additionalOptions>-sourcepath .</additionalOptions>
+                    <additionalDependencies>
+                        <additionalDependency>
+                            <groupId>${project.groupId}</groupId>
+                            <artifactId>${project.artifactId}</artifactId>
+                            <version>${project.version}</version>
+                        </additionalDependency>
+                    </additionalDependencies>
+                    <sourceFileIncludes>
+                        <include>**/boot/autoconfigure/*.java</include>
+                        <include>**/boot/cache/*.java</include>
+                        <include>**/boot/jdbc/*.java</include>
+                        <include>**/boot/leader/*.java</include>
+                        <include>**/boot/listener/*.java</include>
+                        <include>**/boot/map/*.java</include>
+                        <include>**/boot/messaging/*.java</include>
+                        <include>**/boot/method/*.java</include>
+                        <include>**/boot/schedule/*.java</include>
+                        <include>**/boot/service/*.java</include>
+                        <include>**/boot/shedlock/*.java</include>
+                    </sourceFileIncludes>
+                    <sourceFileExcludes>
+                        <exclude>**/*Configuration.java</exclude>
+                        <exclude>**/*Properties.java</exclude>
+                        <exclude>**/CacheOptions.java</exclude>
+                    </sourceFileExcludes>
+                </configuration>
             </plugin>
             <plugin>
                 <groupId>org.cyclonedx</groupId>

@@ -39,3 +39,13 @@ def bom = new XmlSlurper().parse(new File(bomDirectory, "barrel-p2p-bom-${versio
 assert bom.parent.isEmpty() && bom.dependencies.isEmpty()
 assert bom.dependencyManagement.dependencies.dependency.collect { [it.artifactId, it.version]*.text() } ==
         modules.collect { [it, version] }
+
+// The starter's Javadoc has a page for each documented type, and for no other top-level type.
+def documented = root.resolve('docs/reference/stability.md').toFile().readLines('UTF-8')
+        .findAll { it.startsWith('| `io.barrel.p2p.spring.boot.') }
+        .collectMany { row -> (row =~ /`([A-Z]\w+)`/).collect { it[1] } }
+def starter = 'barrel-p2p-spring-boot-starter'
+new ZipFile(root.resolve("$starter/target/$starter-$version-javadoc.jar").toFile()).withCloseable { jar ->
+    def pages = jar.entries().collect { it.name }.findAll { !it.contains('/class-use/') }
+    assert pages.collectMany { page -> (page =~ /\/([A-Z]\w+)\.html/).collect { it[1] } }.sort() == documented.sort()
+}
