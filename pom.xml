@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>io.barrel.p2p</groupId>
@@ -10,12 +11,23 @@
 
     <name>Barrel P2P for Spring</name>
     <description>A secure, self-healing peer-to-peer cluster for Spring Boot applications.</description>
+    <url>${owner.url}</url>
     <licenses>
         <license>
             <name>Apache-2.0</name>
             <url>https://www.apache.org/licenses/LICENSE-2.0</url>
         </license>
     </licenses>
+    <developers>
+        <developer>
+            <name>${owner.name}</name>
+            <email>${owner.email}</email>
+        </developer>
+    </developers>
+    <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+        <url>${owner.url}</url>
+        <connection>${owner.scm}</connection>
+    </scm>
 
     <modules>
         <module>barrel-p2p-core</module>
@@ -35,6 +47,11 @@
         <revision>0.1.0-SNAPSHOT</revision>
         <!-- Counts releases, because the first ones share a version. Nodes report both, as version+number. -->
         <release.number>4</release.number>
+        <!-- The profile central requires these: see "Publish" in CONTRIBUTING.md. -->
+        <owner.name/>
+        <owner.email/>
+        <owner.url/>
+        <owner.scm/>
 
         <maven.compiler.release>17</maven.compiler.release>
         <maven.compiler.parameters>true</maven.compiler.parameters>
@@ -727,6 +744,60 @@
                         <executions>
                             <execution>
                                 <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <profile>
+            <!-- Signs a release for Maven Central; barrel-p2p-bom then packs the bundle. Nothing is uploaded. -->
+            <id>central</id>
+            <properties>
+                <skipTests>true</skipTests>
+            </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>central-requirements</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireReleaseVersion/>
+                                        <requireProperty>
+                                            <property>owner.name</property>
+                                            <regex>.+</regex>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>owner.email</property>
+                                            <regex>.+@.+</regex>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>owner.url</property>
+                                            <regex>https://.+</regex>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>owner.scm</property>
+                                            <regex>scm:.+</regex>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>3.2.8</version>
+                        <executions>
+                            <execution>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
                             </execution>
                         </executions>
                     </plugin>
