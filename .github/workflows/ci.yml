@@ -1,0 +1,90 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  short:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - if: runner.os == 'Windows'
+        run: git config --global core.longpaths true
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      - run: ./mvnw -B -ntp test
+
+  full:
+    runs-on: ubuntu-latest
+    # .ci/run installs Debian's packages. The fault tests create network namespaces and mounts, and kill processes.
+    container:
+      image: debian:bookworm
+      options: --privileged --init --shm-size=2g
+    timeout-minutes: 240
+    env:
+      LANG: C.UTF-8
+      PRE_RELEASE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
+    steps:
+      - run: |
+          apt-get update
+          apt-get install -y --no-install-recommends ca-certificates curl git gnupg procps unzip
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+          cache: maven
+      # .ci/run installs MySQL with it.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: JDK25_HOME=$JAVA_HOME_25_X64 .ci/run
+        timeout-minutes: 60
+      - if: env.PRE_RELEASE == 'true'
+        uses: gradle/actions/setup-gradle@v5
+        with:
+          gradle-version: 9.3.0
+      - name: Pre-release suite
+        if: env.PRE_RELEASE == 'true'
+        run: |
+          .ci/check-bundle
+          MYSQLD=$HOME/.cache/barrel-p2p/mysql/bin/mysqld ./mvnw -B -ntp -Ppre-release verify
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs
+          path: |
+            */target/*-reports
+            sample-app/target/it-logs
+            target/it/projects/**/build.log
