@@ -9,7 +9,7 @@ WORKDIR /layers
 COPY ${JAR} app.jar
 RUN ["java", "-Djarmode=tools", "-jar", "app.jar", "extract", "--layers", "--destination", "extracted"]
 
-# Not Alpine: the native QUIC library needs glibc.
+# Not Alpine: nodes are tested only with glibc.
 FROM eclipse-temurin:${JAVA}-jre
 WORKDIR /srv/app
 # Ordered by how often the layers change, so that an update transfers little.

@@ -47,7 +47,7 @@ final class NativeLibrary {
     }
 
     /**
-     * Finds the cause of a failure to load it. Causes that no setting can fix come first.
+     * Finds the cause of a failure to load it. Certain causes come before musl, on which some codecs load.
      *
      * @param platform as in the classifiers of Netty's jars
      * @param directoryProblem why it cannot be unpacked
@@ -66,12 +66,6 @@ final class NativeLibrary {
                     "Run on Linux or macOS on x86-64 or ARM64, or on Windows on x86-64.",
                     failure);
         }
-        if (musl) {
-            return missing(
-                    "The native QUIC library needs glibc, but this Java runs on musl, as on Alpine Linux.",
-                    "Use an image with glibc, such as eclipse-temurin without -alpine, Debian or Ubuntu.",
-                    failure);
-        }
         if (absent) {
             return missing(
                     "The native QUIC library for " + platform + " is not on the class path.",
@@ -83,6 +77,13 @@ final class NativeLibrary {
             return missing(
                     "The native QUIC library cannot be unpacked and run: " + directoryProblem.get() + ".",
                     NativeDirectory.REMEDY,
+                    failure);
+        }
+        if (musl) {
+            return missing(
+                    "This version of " + ARTIFACT + " cannot be loaded on musl, as on Alpine Linux: " + root + ".",
+                    "Use an image with glibc, such as eclipse-temurin without -alpine. Or try barrel-p2p-netty-quic"
+                            + " with Netty 4.2.19 or later, whose library links with musl.",
                     failure);
         }
         return missing(

@@ -42,11 +42,17 @@ class NativeLibraryTests {
     }
 
     @Test
-    void muslIsNamedBeforeADirectory() {
-        NodeStartException failure = NativeLibrary.explain(notLinked, "linux-x86_64", true, Optional.of("noexec"));
+    void failureOnMuslAdvisesGlibcOrTheMaintainedCodec() {
+        NodeStartException failure = NativeLibrary.explain(notLinked, "linux-x86_64", true, Optional.empty());
 
-        assertThat(failure).hasMessageContainingAll("musl", "Alpine").hasCause(notLinked);
-        assertThat(failure.remedy()).contains("glibc");
+        assertThat(failure).hasMessageContainingAll("musl", "libgcc_s.so.1").hasCause(notLinked);
+        assertThat(failure.remedy()).contains("glibc", "barrel-p2p-netty-quic");
+    }
+
+    @Test
+    void unusableDirectoryIsNotBlamedOnMusl() {
+        assertThat(NativeLibrary.explain(notLinked, "linux-x86_64", true, Optional.of("noexec")))
+                .hasMessageContaining("noexec");
     }
 
     @Test
