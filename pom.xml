@@ -355,12 +355,14 @@
                     <artifactId>exec-maven-plugin</artifactId>
                     <version>3.6.4</version>
                 </plugin>
-                <!-- What a published module consists of besides its jar; each names these three. -->
+                <!-- What a published module consists of besides its jar; each names these three.
+                     Without an explicit phase, every build would download the plugin to look it up. -->
                 <plugin>
                     <artifactId>maven-source-plugin</artifactId>
                     <version>3.4.0</version>
                     <executions>
                         <execution>
+                            <phase>package</phase>
                             <goals>
                                 <goal>jar-no-fork</goal>
                             </goals>
@@ -383,6 +385,7 @@
                     </configuration>
                     <executions>
                         <execution>
+                            <phase>package</phase>
                             <goals>
                                 <goal>jar</goal>
                             </goals>
@@ -717,6 +720,14 @@
                 </pluginManagement>
                 <!-- Unbound rather than skipped, so that they are not downloaded. -->
                 <plugins>
+                    <plugin>
+                        <artifactId>maven-failsafe-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <phase>none</phase>
+                            </execution>
+                        </executions>
+                    </plugin>
                     <plugin>
                         <artifactId>maven-enforcer-plugin</artifactId>
                         <executions>

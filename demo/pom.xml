@@ -14,8 +14,8 @@
     <name>Barrel P2P Demo</name>
     <description>Compiles what the sample application needs, and nothing else, and starts it: ./mvnw -f demo</description>
 
-    <!-- Beside this file, .mvn/maven.config sets the parent's profile `quick`, lets poms be read side by side, and silences
-         the warning that modules which only tests need are not here. -->
+    <!-- Beside this file, .mvn sets the parent's profile `quick`, omits test dependencies, downloads POMs in parallel,
+         and turns off the optimizing compiler, which costs a short build more than it gains. -->
     <modules>
         <module>../barrel-p2p-core</module>
         <module>../barrel-p2p-netty-quic</module>
@@ -56,6 +56,8 @@
                             <executable>${java.home}/bin/java</executable>
                             <arguments>
                                 <argument>--enable-native-access=ALL-UNNAMED</argument>
+                                <!-- Starts faster, as with spring-boot:run. -->
+                                <argument>-XX:TieredStopAtLevel=1</argument>
                                 <argument>-classpath</argument>
                                 <classpath/>
                                 <argument>io.barrel.p2p.sample.SampleApplication</argument>
