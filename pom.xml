@@ -33,6 +33,7 @@
         <module>barrel-p2p-core</module>
         <module>barrel-p2p-netty-quic</module>
         <module>barrel-p2p-test</module>
+        <module>test-support</module>
         <module>browser-tests</module>
         <module>barrel-p2p-spring-boot-starter</module>
         <module>barrel-p2p-bom</module>
@@ -133,6 +134,11 @@
             <dependency>
                 <groupId>io.barrel.p2p</groupId>
                 <artifactId>barrel-p2p-browser-tests</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.barrel.p2p</groupId>
+                <artifactId>barrel-p2p-test-support</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -246,6 +246,11 @@ keep com.google.protobuf.MapEntry</echo>
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.barrel.p2p</groupId>
+                    <artifactId>barrel-p2p-test-support</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.assertj</groupId>
                     <artifactId>assertj-core</artifactId>
                     <scope>test</scope>

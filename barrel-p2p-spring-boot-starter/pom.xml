@@ -262,6 +262,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.barrel.p2p</groupId>
+                    <artifactId>barrel-p2p-test-support</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.springframework.boot</groupId>
                     <artifactId>spring-boot-starter-webmvc</artifactId>
                     <scope>test</scope>

@@ -81,6 +81,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.barrel.p2p</groupId>
+                    <artifactId>barrel-p2p-test-support</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.junit.platform</groupId>
                     <artifactId>junit-platform-testkit</artifactId>
                     <scope>test</scope>

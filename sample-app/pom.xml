@@ -157,6 +157,11 @@
                     <scope>test</scope>
                 </dependency>
                 <dependency>
+                    <groupId>io.barrel.p2p</groupId>
+                    <artifactId>barrel-p2p-test-support</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
                     <groupId>org.awaitility</groupId>
                     <artifactId>awaitility</artifactId>
                     <scope>test</scope>

@@ -1,6 +1,6 @@
 package io.barrel.p2p;
 
-import java.time.Duration;
+import io.barrel.testsupport.Timeouts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -10,6 +10,6 @@ public final class Patience implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        Awaitility.setDefaultTimeout(Duration.ofSeconds(30));
+        Awaitility.setDefaultTimeout(Timeouts.AWAIT_TIMEOUT);
     }
 }
