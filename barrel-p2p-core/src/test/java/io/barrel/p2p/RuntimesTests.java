@@ -2,6 +2,8 @@ package io.barrel.p2p;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -10,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,26 +45,14 @@ class RuntimesTests {
         impossible = Files.createFile(base.resolve("file")).resolve("directory");
     }
 
-    private String run(String... options) throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Djava.io.tmpdir=" + base));
-        command.addAll(List.of(options));
-        command.addAll(List.of(
-                "-cp", String.join(File.pathSeparator, classPath), RuntimesMain.class.getName(), data.toString()));
-        Path output = base.resolve("output");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            process.destroyForcibly();
+    private String run(String... options) {
+        try (ChildProcess process = Command.lightJava("-Djava.io.tmpdir=" + base)
+                .args(options)
+                .args("-cp", String.join(File.pathSeparator, classPath), RuntimesMain.class.getName(), data.toString())
+                .start(base.resolve("output"))) {
+            process.awaitExit();
+            log = process.output();
         }
-        log = Files.readString(output);
         assertThat(log).contains(RuntimesMain.OUTCOME);
         return log.substring(log.indexOf(RuntimesMain.OUTCOME) + RuntimesMain.OUTCOME.length())
                 .lines()

@@ -3,17 +3,14 @@ package io.barrel.p2p;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.io.BufferedReader;
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,8 +28,9 @@ class SmallHeapTests {
     @TempDir
     private Path directory;
 
-    private Process server;
-    private BufferedReader responses;
+    @AutoClose
+    private ChildProcess server;
+
     private String contact;
 
     /** The heap of the server before the storm, in bytes. */
@@ -41,40 +39,22 @@ class SmallHeapTests {
     @BeforeEach
     void startServer() throws IOException {
         server = start("serve");
-        responses = server.inputReader(StandardCharsets.UTF_8);
-        contact = responses.readLine();
+        contact = server.reader().readLine();
         assertThat(contact).isNotNull();
         baselineHeap = query("heap");
     }
 
-    @AfterEach
-    void stopServer() {
-        server.destroyForcibly();
+    private ChildProcess start(String role, String... more) {
+        return Command.java("-Xmx256m", "-XX:+UseG1GC")
+                .args(SmallHeapMain.class.getName(), role, directory.toString())
+                .args(more)
+                .interactive()
+                .start(directory.resolve(role + ".log"));
     }
 
-    private Process start(String role, String... more) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseG1GC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                SmallHeapMain.class.getName(),
-                role,
-                directory.toString()));
-        command.addAll(Arrays.asList(more));
-        return new ProcessBuilder(command)
-                .redirectError(directory.resolve(role + ".log").toFile())
-                .start();
-    }
-
-    private List<String> outcomes(String role) throws IOException {
-        Process client = start(role, contact);
-        try (BufferedReader lines = client.inputReader(StandardCharsets.UTF_8)) {
-            return lines.lines().toList();
-        } finally {
-            client.destroyForcibly();
+    private List<String> outcomes(String role) {
+        try (ChildProcess client = start(role, contact)) {
+            return client.reader().lines().toList();
         }
     }
 
@@ -99,13 +79,13 @@ class SmallHeapTests {
     /** Its requests would wait for a minute. */
     @Test
     void callerThatIsKilledInTheMiddleLeavesNoReplies() throws IOException {
-        Process client = start("callers", contact);
+        ChildProcess client = start("callers", contact);
         try {
             await().atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(10))
                     .until(() -> query("taken") > 1 << 20);
         } finally {
-            client.destroyForcibly();
+            client.kill();
         }
 
         await().atMost(Duration.ofSeconds(40))
@@ -114,10 +94,8 @@ class SmallHeapTests {
     }
 
     private long query(String question) throws IOException {
-        Writer questions = server.outputWriter(StandardCharsets.UTF_8);
-        questions.write(question + '\n');
-        questions.flush();
-        return Long.parseLong(responses.readLine());
+        server.input().println(question);
+        return Long.parseLong(server.reader().readLine());
     }
 
     private void assertBackAtBaseline() {

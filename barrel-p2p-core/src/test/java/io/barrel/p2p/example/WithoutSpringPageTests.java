@@ -1,11 +1,11 @@
 package io.barrel.p2p.example;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,44 +31,27 @@ class WithoutSpringPageTests {
     }
 
     @Test
-    void whatIsTypedInOneRunIsReadInTheOther() throws IOException {
-        Process first = run("data-1");
-        Process second = run("data-2");
-        try {
-            awaitOutput("data-1", "PeerUp");
-            awaitOutput("data-2", "PeerUp");
-            try (Writer typed = second.outputWriter(UTF_8)) {
-                typed.write("good morning\n");
-                typed.flush();
-                awaitOutput("data-1", " says good morning");
-            }
-            awaitOutput("data-1", "GRACEFUL");
-        } finally {
-            first.destroyForcibly();
-            second.destroyForcibly();
+    void whatIsTypedInOneRunIsReadInTheOther() {
+        try (ChildProcess first = run("data-1");
+                ChildProcess second = run("data-2")) {
+            awaitOutput(first, "PeerUp");
+            awaitOutput(second, "PeerUp");
+            second.input().println("good morning");
+            awaitOutput(first, " says good morning");
+            second.input().close();
+            awaitOutput(first, "GRACEFUL");
         }
     }
 
-    private Process run(String data) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Chat.class.getName(),
-                        data)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output(data).toFile())
-                .start();
+    private ChildProcess run(String data) {
+        return Command.lightJava()
+                .args(Chat.class.getName(), data)
+                .directory(directory)
+                .start(directory.resolve(data + ".txt"));
     }
 
-    private Path output(String data) {
-        return directory.resolve(data + ".txt");
-    }
-
-    private void awaitOutput(String data, String text) {
+    private static void awaitOutput(ChildProcess process, String text) {
         await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(Files.readString(output(data))).contains(text));
+                .untilAsserted(() -> assertThat(process.output()).contains(text));
     }
 }

@@ -1,14 +1,15 @@
 package io.barrel.p2p.fuzz;
 
 import com.code_intelligence.jazzer.Jazzer;
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,9 +38,6 @@ final class FuzzProcess {
                     "XmlParserSsrfGuidance")
             .map(name -> "com.code_intelligence.jazzer.sanitizers." + name)
             .collect(Collectors.joining(":"));
-
-    /** How long a process may take beyond the time that it has for fuzzing: it starts slowly where many do. */
-    private static final long SPARE_SECONDS = 300;
 
     private static final int FIRST_LENGTH = 200;
 
@@ -73,26 +71,17 @@ final class FuzzProcess {
         return work.resolve("logs").resolve(target + ".log");
     }
 
-    FuzzResult run(FuzzTarget target) throws InterruptedException {
+    FuzzResult run(FuzzTarget target) {
         try {
             Path corpus = Files.createDirectories(work.resolve("corpus").resolve(target.toString()));
             Path found = Files.createDirectories(work.resolve("findings").resolve(target.toString()));
-            Files.createDirectories(log(target).getParent());
             if (seconds == 0) {
                 writeFirstInputs(corpus);
             }
-            Process process = new ProcessBuilder(command(target, corpus, found))
-                    .redirectErrorStream(true)
-                    .redirectOutput(log(target).toFile())
-                    .start();
-            try {
-                if (!process.waitFor(seconds + SPARE_SECONDS, TimeUnit.SECONDS)) {
-                    return FuzzResult.of(target, -1, Files.readString(log(target)));
-                }
-            } finally {
-                process.destroyForcibly();
+            try (ChildProcess process = command(target, corpus, found).start(log(target))) {
+                int code = process.awaitExit(Timeouts.PROCESS_TIMEOUT.plusSeconds(seconds));
+                return FuzzResult.of(target, code, process.output());
             }
-            return FuzzResult.of(target, process.exitValue(), Files.readString(log(target)));
         } catch (IOException e) {
             throw new UncheckedIOException("the process of " + target + " does not start", e);
         }
@@ -109,21 +98,15 @@ final class FuzzProcess {
         }
     }
 
-    private List<String> command(FuzzTarget target, Path corpus, Path found) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    private Command command(FuzzTarget target, Path corpus, Path found) {
+        Command command = Command.java(
                 // An array as long as somebody announces does not fit.
-                "-Xmx512m",
-                "-XX:+UseSerialGC",
-                "-XX:+EnableDynamicAgentLoading",
-                "-Djdk.attach.allowAttachSelf=true",
-                "-cp",
-                System.getProperty("java.class.path")));
+                "-Xmx512m", "-XX:+UseSerialGC", "-XX:+EnableDynamicAgentLoading", "-Djdk.attach.allowAttachSelf=true");
         if (seconds == 0) {
             // So short a run gains nothing from the compiler that takes its time.
-            command.add(1, "-XX:TieredStopAtLevel=1");
+            command.args("-XX:TieredStopAtLevel=1");
         }
-        command.addAll(List.of(
+        command.args(
                 Jazzer.class.getName(),
                 "--target_class=" + target.type().getName(),
                 "--target_method=" + target.method(),
@@ -136,8 +119,7 @@ final class FuzzProcess {
                 "-timeout=60",
                 "-seed=" + seed,
                 "-print_final_stats=1",
-                corpus.toString()));
-        command.addAll(limits);
-        return command;
+                corpus.toString());
+        return command.args(limits);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.sample.NodeProcess;
+import io.barrel.testsupport.Command;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +20,7 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
 
 /** A process of {@link ReplicaApplication} that starts with an empty data directory. */
-final class Replica implements AutoCloseable {
+final class Replica extends NodeProcess {
 
     static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -27,7 +28,6 @@ final class Replica implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String name;
-    private final NodeProcess process;
     private volatile int port;
     private volatile boolean terminated;
 
@@ -37,6 +37,11 @@ final class Replica implements AutoCloseable {
      * @param shared holds its own directory, and the one through which the replicas find each other
      */
     Replica(Path shared, String name, Path logs) throws IOException {
+        super(command(shared, name), logs.resolve(name + ".log"));
+        this.name = name;
+    }
+
+    private static Command command(Path shared, String name) throws IOException {
         // The libraries of the sample, without the sample's settings.
         Path libraries = Path.of(System.getProperty("sample.unpacked")).resolveSibling("lib");
         Path classes = shared.resolve("application.jar");
@@ -44,15 +49,11 @@ final class Replica implements AutoCloseable {
         if (first) {
             pack(classes);
         }
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        Command command = Command.lightJava(
                 "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
                 // The first one leaves an archive for class data sharing, which makes later starts cheaper.
                 (first ? "-XX:ArchiveClassesAtExit=" : "-XX:SharedArchiveFile=") + shared.resolve("classes.jsa"),
                 "-Xlog:disable",
-                "--enable-native-access=ALL-UNNAMED",
                 "-cp",
                 libraries + File.separator + "*" + File.pathSeparator + classes,
                 ReplicaApplication.class.getName(),
@@ -62,9 +63,7 @@ final class Replica implements AutoCloseable {
                 "--barrel.p2p.bind-address=127.0.0.1",
                 "--barrel.p2p.cookie=only-for-" + shared.getFileName(),
                 "--barrel.p2p.discovery.dir=" + shared.resolve("discovery"));
-        builder.directory(Files.createDirectory(shared.resolve(name)).toFile());
-        this.name = name;
-        this.process = NodeProcess.start(builder, logs.resolve(name + ".log"));
+        return command.directory(Files.createDirectory(shared.resolve(name)));
     }
 
     /** The JVM archives no classes of directories. */
@@ -83,7 +82,7 @@ final class Replica implements AutoCloseable {
 
     /** Waits for Spring Boot's default readiness probe. */
     void awaitReady() {
-        port = process.port();
+        port = port();
         await().atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(200))
                 .until(() -> send(request("/actuator/health/readiness")).statusCode() == 200);
@@ -121,21 +120,18 @@ final class Replica implements AutoCloseable {
     }
 
     /** Sends SIGTERM. */
-    void terminate() {
+    void drain() {
         terminated = true;
-        process.terminate();
+        terminate();
     }
 
     boolean isTerminated() {
         return terminated;
     }
 
-    void awaitExit() throws InterruptedException {
-        process.awaitExit(PATIENCE);
-    }
-
-    List<String> warnings() {
-        return process.warnings().stream().map(line -> name + ": " + line).toList();
+    @Override
+    public List<String> warnings() {
+        return super.warnings().stream().map(line -> name + ": " + line).toList();
     }
 
     private HttpRequest.Builder request(String path) {
@@ -145,10 +141,5 @@ final class Replica implements AutoCloseable {
 
     private static HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    @Override
-    public void close() {
-        process.close();
     }
 }

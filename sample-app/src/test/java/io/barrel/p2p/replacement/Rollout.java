@@ -94,7 +94,7 @@ final class Rollout implements AutoCloseable {
         long began = System.nanoTime();
         List<Replica> started = start(count);
         long ready = System.nanoTime();
-        old.forEach(Replica::terminate);
+        old.forEach(Replica::drain);
         for (Replica replica : old) {
             replica.awaitExit();
             serving.remove(replica);

@@ -301,11 +301,11 @@ class BoardPageIT extends BrowserTest {
 
     private static void awaitWhileFrozen(NodeProcess node, ThrowingRunnable assertion)
             throws IOException, InterruptedException {
-        node.freeze();
+        node.signal("STOP");
         try {
             awaitPage(assertion);
         } finally {
-            node.resume();
+            node.signal("CONT");
         }
     }
 

@@ -2,6 +2,9 @@ package io.barrel.p2p.sample;
 
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Timeouts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,13 +14,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -27,9 +28,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The sample in a process of its own; its output goes to a log file. */
-public final class NodeProcess implements AutoCloseable {
+public class NodeProcess extends ChildProcess {
 
-    private static final Duration START = Duration.ofMinutes(3);
     private static final Duration REQUEST = Duration.ofSeconds(20);
     private static final Pattern UP = Pattern.compile("(\\S+) is up: see http://localhost:(\\d+)/");
     private static final Pattern SLOW_LISTENER = Pattern.compile("A listener to \\S+ is slow");
@@ -39,18 +39,15 @@ public final class NodeProcess implements AutoCloseable {
     private static final int INODE_COLUMN = 9;
     private static final String LISTENING = "0A";
 
-    /** Options of a JVM that is one of many on a small machine. */
-    public static final List<String> LIGHT = List.of("-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
-
     private static final JsonMapper json = new JsonMapper();
     private static final HttpClient http =
             HttpClient.newBuilder().connectTimeout(REQUEST).build();
 
-    private final Process process;
     private final Path log;
 
-    private NodeProcess(Process process, Path log) {
-        this.process = process;
+    /** Starts any command line of the sample and returns at once. */
+    protected NodeProcess(Command command, Path log) {
+        super(command, log);
         this.log = log;
     }
 
@@ -60,26 +57,8 @@ public final class NodeProcess implements AutoCloseable {
      * @param program {@link #packed} or {@link #unpacked}
      */
     static NodeProcess start(List<String> program, Path directory, Path log, String... arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(LIGHT);
-        command.addAll(program);
-        command.addAll(List.of(arguments));
-        return start(new ProcessBuilder(command).directory(directory.toFile()), log);
-    }
-
-    /** Starts another command line of the sample and returns at once. */
-    public static NodeProcess start(ProcessBuilder builder, Path log) {
-        try {
-            Files.createDirectories(log.getParent());
-            return new NodeProcess(
-                    builder.redirectErrorStream(true)
-                            .redirectOutput(log.toFile())
-                            .start(),
-                    log);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Command java = Command.of(Command.JAVA, "-Xmx128m").args(Command.LIGHT_JVM);
+        return new NodeProcess(java.args(program).args(arguments).directory(directory), log);
     }
 
     /** The jar, as a user starts it. */
@@ -95,21 +74,9 @@ public final class NodeProcess implements AutoCloseable {
                 System.getProperty("sample.unpacked"));
     }
 
-    ProcessHandle handle() {
-        return process.toHandle();
-    }
-
-    String log() {
-        try {
-            return Files.readString(log);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     /** Log lines a human should look at. On a busy machine a listener may be slow for no fault of its own. */
     public List<String> warnings() {
-        return log().lines()
+        return output().lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR ") || line.startsWith("WARNING"))
                 .filter(line -> !SLOW_LISTENER.matcher(line).find())
                 .toList();
@@ -117,10 +84,8 @@ public final class NodeProcess implements AutoCloseable {
 
     /** Waits until that many nodes have said in this log that they are up; their HTTP ports, in that order. */
     List<Integer> awaitPorts(int nodes) {
-        await().alias("nodes up in " + log).atMost(START).until(() -> {
-            if (!process.isAlive()) {
-                throw new IllegalStateException("exit code " + process.exitValue() + ": " + log());
-            }
+        await().alias("nodes up in " + log).atMost(Timeouts.PROCESS_TIMEOUT).until(() -> {
+            requireAlive();
             return ports().size() >= nodes;
         });
         return ports();
@@ -192,44 +157,6 @@ public final class NodeProcess implements AutoCloseable {
         return http.send(request, HttpResponse.BodyHandlers.ofLines()).body();
     }
 
-    /** What {@code kill -9} does. */
-    void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
-    }
-
-    /** What {@code kill -STOP} does: it stands still until {@link #resume} or its end. */
-    public void freeze() throws IOException, InterruptedException {
-        signal("STOP");
-    }
-
-    /** What {@code kill -CONT} does. */
-    void resume() throws IOException, InterruptedException {
-        signal("CONT");
-    }
-
-    private void signal(String name) throws IOException, InterruptedException {
-        int code = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
-                .inheritIO()
-                .start()
-                .waitFor();
-        if (code != 0) {
-            throw new IOException("kill -" + name + " failed with " + code);
-        }
-    }
-
-    /** What {@code kill} does: asks the process to end. */
-    public void terminate() {
-        process.destroy();
-    }
-
-    /** Waits for the process to end; its exit code. */
-    public int awaitExit(Duration atMost) throws InterruptedException {
-        if (!process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new AssertionError("still running after " + atMost + ": " + log());
-        }
-        return process.exitValue();
-    }
-
     /** The UDP ports the process has open, from {@code /proc}. */
     Set<Integer> udpPorts() throws IOException {
         return sockets(List.of("udp", "udp6"), columns -> true);
@@ -244,7 +171,7 @@ public final class NodeProcess implements AutoCloseable {
 
     /** The ports of the process's sockets in those tables. */
     private Set<Integer> sockets(List<String> tables, Predicate<String[]> wanted) throws IOException {
-        Path proc = Path.of("/proc", Long.toString(process.pid()));
+        Path proc = Path.of("/proc", Long.toString(handle().pid()));
         Map<String, Integer> ports = new HashMap<>();
         for (String table : tables) {
             for (String line : Files.readAllLines(proc.resolve("net").resolve(table))) {
@@ -267,14 +194,6 @@ public final class NodeProcess implements AutoCloseable {
         return found;
     }
 
-    /** Kills the process and those it started, if they still run. */
-    @Override
-    public void close() {
-        List<ProcessHandle> descendants = process.descendants().toList();
-        process.destroyForcibly();
-        descendants.forEach(ProcessHandle::destroyForcibly);
-    }
-
     private static String inode(Path descriptor) throws IOException {
         if (!Files.isSymbolicLink(descriptor)) {
             return ""; // closed meanwhile
@@ -284,7 +203,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private List<Integer> ports() {
-        return UP.matcher(log())
+        return UP.matcher(output())
                 .results()
                 .map((MatchResult line) -> Integer.valueOf(line.group(2)))
                 .toList();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.test.faults.NodeLog.Explained;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class DnsDiscoveryIT {
     @BeforeEach
     void start(@TempDir Path directory, TestInfo test) throws IOException {
         Namespaces.assumePermitted();
-        DnsServer.assumeInstalled();
+        Command.assumeInstalled("dnsmasq");
         network = new NamespaceNetwork(SERVER);
         Path logs = Convergence.DIRECTORY.resolve(
                 "dns-" + test.getTestMethod().orElseThrow().getName());

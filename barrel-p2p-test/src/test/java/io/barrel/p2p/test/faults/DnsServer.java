@@ -2,16 +2,15 @@ package io.barrel.p2p.test.faults;
 
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A real DNS server (dnsmasq) on a host of a network. It knows the addresses of one name, none at first, for which it
@@ -30,7 +29,7 @@ final class DnsServer implements AutoCloseable {
     private final NamespaceNetwork.Host host;
     private final Path records;
     private final Path log;
-    private Process process;
+    private ChildProcess process;
 
     /** Starts one; the files it reads and writes are in the directory. */
     DnsServer(NamespaceNetwork.Host host, Path directory) throws IOException {
@@ -38,15 +37,6 @@ final class DnsServer implements AutoCloseable {
         this.records = Files.writeString(directory.resolve("records"), "");
         this.log = directory.resolve("dns.log");
         this.process = launch();
-    }
-
-    /** Skips the test where there is no dnsmasq. */
-    static void assumeInstalled() {
-        try {
-            SystemCommand.run("", List.of("dnsmasq", "--version"));
-        } catch (IOException e) {
-            Assumptions.abort("dnsmasq is needed: " + e.getMessage());
-        }
     }
 
     /** Makes a host query this server, and no other. */
@@ -61,17 +51,16 @@ final class DnsServer implements AutoCloseable {
                 .map(address -> address + " " + NAME + "." + DOMAIN + "\n")
                 .collect(Collectors.joining());
         Files.writeString(records, lines);
-        SystemCommand.signal("HUP", process.pid());
+        process.signal("HUP");
     }
 
     /** Ends the server: its port answers nobody. */
     void stop() {
-        process.destroy();
-        await().atMost(TIMEOUT).until(() -> !process.isAlive());
+        process.stop(TIMEOUT);
     }
 
     /** Starts it again with what was published last. */
-    void start() throws IOException {
+    void start() {
         process = launch();
     }
 
@@ -85,39 +74,35 @@ final class DnsServer implements AutoCloseable {
         }
     }
 
-    private Process launch() throws IOException {
-        List<String> command = new ArrayList<>(host.exec());
-        command.addAll(List.of(
-                "dnsmasq",
-                "--keep-in-foreground",
-                "--conf-file=/dev/null",
-                "--user=root",
-                "--pid-file=",
-                "--no-resolv",
-                "--no-hosts",
-                "--local=/" + DOMAIN.substring(DOMAIN.indexOf("cluster")) + "/",
-                "--addn-hosts=" + records,
-                "--log-queries",
-                "--log-facility=" + log));
-        Process launched = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
+    private ChildProcess launch() {
+        Command command = Command.of(host.exec())
+                .args(
+                        "dnsmasq",
+                        "--keep-in-foreground",
+                        "--conf-file=/dev/null",
+                        "--user=root",
+                        "--pid-file=",
+                        "--no-resolv",
+                        "--no-hosts",
+                        "--local=/" + DOMAIN.substring(DOMAIN.indexOf("cluster")) + "/",
+                        "--addn-hosts=" + records,
+                        "--log-queries",
+                        "--log-facility=" + log);
+        ChildProcess launched = command.start(log.resolveSibling("dnsmasq.out"));
         await().atMost(TIMEOUT).until(() -> isUp(launched));
         return launched;
     }
 
-    private boolean isUp(Process launched) throws IOException {
-        if (!launched.isAlive()) {
-            throw new IllegalStateException("dnsmasq ended with " + launched.exitValue() + "; see " + log);
-        }
-        List<String> command = new ArrayList<>(host.exec());
-        command.addAll(List.of("ss", "-Hlnu", "sport = :53"));
-        return !SystemCommand.run("", command).output().isEmpty();
+    private boolean isUp(ChildProcess launched) {
+        launched.requireAlive();
+        return !Command.of(host.exec())
+                .args("ss", "-Hlnu", "sport = :53")
+                .succeed()
+                .isBlank();
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.close();
     }
 }

@@ -1,5 +1,8 @@
 package io.barrel.p2p.test.faults;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -17,14 +20,18 @@ final class LoopDisk implements AutoCloseable {
     private final String device;
     private boolean frozen;
 
-    /** Makes the file and the directory, and mounts it there. */
+    /** Makes the file and the directory, and mounts it there. Skips the test where that is not possible. */
     LoopDisk(Path image, Path directory) throws IOException {
         this.image = image;
         this.directory = directory;
+        Command.assumeInstalled("mkfs.ext4");
         size(BYTES);
-        SystemCommand.succeed("mkfs.ext4", "-q", "-F", "-m", "0", image.toString());
+        Command.of("mkfs.ext4", "-q", "-F", "-m", "0", image.toString()).succeed();
         Files.createDirectories(directory);
-        SystemCommand.succeed("mount", "-o", "loop,errors=remount-ro", image.toString(), directory.toString());
+        Command.Result mount = Command.of(
+                        "mount", "-o", "loop,errors=remount-ro", image.toString(), directory.toString())
+                .run();
+        assumeTrue(mount.code() == 0, mount::output);
         this.device = Files.getFileStore(directory).name();
         if (!device.startsWith("/dev/loop")) {
             throw new IllegalStateException(directory + " is on " + device);
@@ -64,12 +71,12 @@ final class LoopDisk implements AutoCloseable {
     /** Lets no write end until {@link #thaw}. */
     void freeze() {
         requireMounted();
-        SystemCommand.succeed("fsfreeze", "-f", directory.toString());
+        Command.of("fsfreeze", "-f", directory.toString()).succeed();
         frozen = true;
     }
 
     void thaw() {
-        SystemCommand.succeed("fsfreeze", "-u", directory.toString());
+        Command.of("fsfreeze", "-u", directory.toString()).succeed();
         frozen = false;
     }
 
@@ -92,7 +99,7 @@ final class LoopDisk implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        SystemCommand.succeed("losetup", "-c", device);
+        Command.of("losetup", "-c", device).succeed();
     }
 
     /** Another file system must not suffer if this one is gone. */
@@ -112,6 +119,6 @@ final class LoopDisk implements AutoCloseable {
         if (frozen) {
             thaw();
         }
-        SystemCommand.succeed("umount", directory.toString());
+        Command.of("umount", directory.toString()).succeed();
     }
 }

@@ -1,5 +1,6 @@
 package io.barrel.p2p.test.faults;
 
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,26 +57,26 @@ final class NamespaceNetwork implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(removal);
         try {
             build();
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             close();
             throw new IllegalStateException("The network could not be made", e);
         }
     }
 
-    private void build() throws IOException {
-        SystemCommand.ip("netns", "add", router);
-        SystemCommand.ipWithin(router, List.of("link set lo up"));
+    private void build() {
+        Namespaces.ip("netns", "add", router);
+        Namespaces.ipWithin(router, List.of("link set lo up"));
         for (Host host : hosts) {
-            SystemCommand.ip("netns", "add", host.namespace());
+            Namespaces.ip("netns", "add", host.namespace());
             String cable = cable(host);
             String gateway = "10.77." + host.number() + ".1";
-            SystemCommand.ipWithin(
+            Namespaces.ipWithin(
                     router,
                     List.of(
                             "link add " + cable + " type veth peer name eth0 netns " + host.namespace(),
                             "address add " + gateway + "/24 dev " + cable,
                             "link set " + cable + " up"));
-            SystemCommand.ipWithin(
+            Namespaces.ipWithin(
                     host.namespace(),
                     List.of(
                             "link set lo up",
@@ -85,11 +86,7 @@ final class NamespaceNetwork implements AutoCloseable {
         }
         // Without accept_local, a router that rejects packets in both directions takes their senders for forged.
         String forward = "echo 1 > /proc/sys/net/ipv4/ip_forward && echo 1 > /proc/sys/net/ipv4/conf/all/accept_local";
-        SystemCommand.Result forwarding =
-                SystemCommand.run("", List.of("ip", "netns", "exec", router, "sh", "-c", forward));
-        if (forwarding.code() != 0) {
-            throw new IOException(forwarding.output());
-        }
+        Namespaces.ip("netns", "exec", router, "sh", "-c", forward);
     }
 
     Host host(int number) {
@@ -151,15 +148,16 @@ final class NamespaceNetwork implements AutoCloseable {
     }
 
     /** The router runs these lines of {@code nft}; false if that program or the kernel's support is missing. Not undone by {@link #restore}. */
-    boolean nft(String lines) throws IOException {
-        return SystemCommand.run(lines + "\n", List.of("ip", "netns", "exec", router, "nft", "-f", "-"))
+    boolean nft(String lines) {
+        return Command.of("ip", "netns", "exec", router, "nft", "-f", "-")
+                        .run(lines + "\n")
                         .code()
                 == 0;
     }
 
     /** How many ICMP messages "destination unreachable" a host has received since the network was made. */
     long refusals(int host) {
-        List<List<String>> icmp = SystemCommand.ip("netns", "exec", host(host).namespace(), "cat", "/proc/net/snmp")
+        List<List<String>> icmp = Namespaces.ip("netns", "exec", host(host).namespace(), "cat", "/proc/net/snmp")
                 .lines()
                 .filter(line -> line.startsWith("Icmp:"))
                 .map(line -> List.of(line.split(" ", -1)))
@@ -175,7 +173,7 @@ final class NamespaceNetwork implements AutoCloseable {
 
     /** Bytes that a host sent since the network was made, all headers included. */
     long sent(int host) {
-        return Long.parseLong(SystemCommand.ip(
+        return Long.parseLong(Namespaces.ip(
                 "netns", "exec", host(host).namespace(), "cat", "/sys/class/net/eth0/statistics/tx_bytes"));
     }
 
@@ -183,7 +181,7 @@ final class NamespaceNetwork implements AutoCloseable {
     void restore() {
         while (!undo.isEmpty()) {
             Change change = undo.pop();
-            SystemCommand.ipWithin(change.namespace(), change.lines());
+            Namespaces.ipWithin(change.namespace(), change.lines());
         }
     }
 
@@ -195,7 +193,7 @@ final class NamespaceNetwork implements AutoCloseable {
     }
 
     private void change(String namespace, List<String> lines, List<String> inverse) {
-        SystemCommand.ipWithin(namespace, lines);
+        Namespaces.ipWithin(namespace, lines);
         undo.push(new Change(namespace, inverse));
     }
 

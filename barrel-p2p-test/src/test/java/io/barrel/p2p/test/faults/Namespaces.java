@@ -2,13 +2,13 @@ package io.barrel.p2p.test.faults;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -25,27 +25,22 @@ final class Namespaces {
 
     /** Skips the test, with the reason, unless namespaces can be made here; removes left-overs. */
     static void assumePermitted() {
-        Optional<String> refusal = refusal();
-        assumeTrue(refusal.isEmpty(), () -> "No network namespaces: " + refusal.orElse(""));
+        Command.assumeInstalled("ip");
+        String probe = newPrefix() + "probe";
+        Command.Result added = Command.of("ip", "netns", "add", probe).run();
+        assumeTrue(added.code() == 0, () -> "Network namespaces need Linux and root: " + added.output());
+        remove(probe);
         removeLeftOvers();
     }
 
-    /** Why no namespaces can be made here; empty if they can. */
-    private static Optional<String> refusal() {
-        if (!System.getProperty("os.name").equals("Linux")) {
-            return Optional.of("network namespaces are a feature of Linux");
-        }
-        String probe = newPrefix() + "probe";
-        try {
-            SystemCommand.Result added = SystemCommand.run("", List.of("ip", "netns", "add", probe));
-            if (added.code() != 0) {
-                return Optional.of("`ip netns add` is refused (root is needed): " + added.output());
-            }
-        } catch (IOException e) {
-            return Optional.of("`ip` of iproute2 is needed: " + e.getMessage());
-        }
-        remove(probe);
-        return Optional.empty();
+    /** Runs {@code ip} and returns its output. Fails unless it succeeds. */
+    static String ip(String... arguments) {
+        return Command.of("ip").args(arguments).succeed().strip();
+    }
+
+    /** Runs lines of {@code ip} within a namespace. Fails at the first that does not succeed. */
+    static void ipWithin(String namespace, List<String> lines) {
+        Command.of("ip", "-n", namespace, "-batch", "-").succeed(String.join("\n", lines) + "\n");
     }
 
     /** The beginning of the names of a new network. */
@@ -81,20 +76,17 @@ final class Namespaces {
 
     private static List<String> all() {
         // A line is a name, sometimes followed by "(id: 3)".
-        return SystemCommand.ip("netns", "list")
-                .lines()
-                .map(line -> line.split(" ", 2)[0])
-                .toList();
+        return ip("netns", "list").lines().map(line -> line.split(" ", 2)[0]).toList();
     }
 
     private static void remove(String name) {
         // A process would keep the namespace alive without its name.
-        SystemCommand.ip("netns", "pids", name)
+        ip("netns", "pids", name)
                 .lines()
                 .map(Long::valueOf)
                 .flatMap(pid -> ProcessHandle.of(pid).stream())
                 .forEach(ProcessHandle::destroyForcibly);
-        SystemCommand.ip("netns", "delete", name);
+        ip("netns", "delete", name);
         removeEtc(etc(name));
     }
 

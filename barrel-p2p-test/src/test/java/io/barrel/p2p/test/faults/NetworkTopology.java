@@ -1,8 +1,5 @@
 package io.barrel.p2p.test.faults;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -38,7 +35,7 @@ final class NetworkTopology implements AutoCloseable {
     }
 
     private void add(String namespace) {
-        SystemCommand.ip("netns", "add", namespace);
+        Namespaces.ip("netns", "add", namespace);
         // An address that is probed first is of no use for a second or two.
         sh(namespace, "echo 0 > /proc/sys/net/ipv6/conf/default/accept_dad");
         within(namespace, "link set lo up");
@@ -74,20 +71,12 @@ final class NetworkTopology implements AutoCloseable {
 
     /** Runs lines of {@code ip} in a namespace. */
     void within(String namespace, String... lines) {
-        SystemCommand.ipWithin(namespace, List.of(lines));
+        Namespaces.ipWithin(namespace, List.of(lines));
     }
 
     /** Runs a line of the shell in a namespace. */
     void sh(String namespace, String line) {
-        List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespace, "sh", "-c", line));
-        try {
-            SystemCommand.Result result = SystemCommand.run("", command);
-            if (result.code() != 0) {
-                throw new IllegalStateException(line + " failed: " + result.output());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Namespaces.ip("netns", "exec", namespace, "sh", "-c", line);
     }
 
     /** Ends every process that runs on a host, and removes the namespaces. */

@@ -1,11 +1,11 @@
 package io.barrel.p2p.test.faults;
 
+import io.barrel.testsupport.Command;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
@@ -19,8 +19,6 @@ final class NodeJvm {
     private static final List<String> OPTIONS = List.of(
             "-Xmx96m",
             "-Xss512k",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             // The standard output is for the node's answers.
             "-Xlog:disable",
             "--enable-native-access=ALL-UNNAMED",
@@ -48,15 +46,15 @@ final class NodeJvm {
     private static List<String> train(Path directory) {
         String classPath = packedClassPath(directory);
         Path archive = untilExit(directory.resolve("classes.jsa"));
-        List<String> training = new ArrayList<>(java("-XX:ArchiveClassesAtExit=" + archive, classPath));
-        training.addAll(List.of(
-                "training@faults",
-                "127.0.0.1",
-                "0",
-                directory.resolve("data").toString(),
-                TimingProfile.TEST.name(),
-                ""));
-        SystemCommand.succeed(training.toArray(String[]::new));
+        Command.of(java("-XX:ArchiveClassesAtExit=" + archive, classPath))
+                .args(
+                        "training@faults",
+                        "127.0.0.1",
+                        "0",
+                        directory.resolve("data").toString(),
+                        TimingProfile.TEST.name(),
+                        "")
+                .succeed();
         return java("-XX:SharedArchiveFile=" + archive, classPath);
     }
 
@@ -69,7 +67,8 @@ final class NodeJvm {
                 packed.add(entries[i]);
             } else if (new File(entries[i]).isDirectory()) {
                 String jar = untilExit(directory.resolve(i + ".jar")).toString();
-                SystemCommand.succeed(TOOLS.resolve("jar").toString(), "cf0", jar, "-C", entries[i], ".");
+                Command.of(TOOLS.resolve("jar").toString(), "cf0", jar, "-C", entries[i], ".")
+                        .succeed();
                 packed.add(jar);
             }
         }
@@ -78,7 +77,8 @@ final class NodeJvm {
 
     private static List<String> java(String archive, String classPath) {
         return Stream.of(
-                        List.of(TOOLS.resolve("java").toString()),
+                        List.of(Command.JAVA),
+                        Command.LIGHT_JVM,
                         OPTIONS,
                         List.of(archive, "-cp", classPath, NodeMain.class.getName()))
                 .flatMap(List::stream)

@@ -1,13 +1,14 @@
 package io.barrel.p2p.test.faults;
 
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Timeouts;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -18,27 +19,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A node in a JVM of its own on a host of a network. Its log is kept in a file; used by one thread. */
-final class NodeProcess implements AutoCloseable {
+final class NodeProcess extends ChildProcess {
 
     static final int PORT = 7400;
 
     private static final int MAX_EVENTS = 10_000;
     private static final int MAX_ANSWERS = 16;
-    private static final long ANSWER_SECONDS = 30;
-
-    /** A dozen JVMs that start at once share two cores, with those of another test. */
-    private static final long START_SECONDS = 120;
 
     private final NodeId name;
-    private final Process process;
     private final NodeLog log;
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>(MAX_ANSWERS);
     private final Deque<ProcessEvent> events = new ArrayDeque<>();
     private boolean frozen;
 
-    private NodeProcess(NodeId name, Process process, NodeLog log) {
+    private NodeProcess(NodeId name, Command command, NodeLog log) {
+        super(command.interactive().appendLog(), log.file());
         this.name = name;
-        this.process = process;
         this.log = log;
     }
 
@@ -55,27 +51,20 @@ final class NodeProcess implements AutoCloseable {
             NodeLog log,
             TimingProfile pace,
             List<String> contacts) {
-        List<String> command = new ArrayList<>(host.exec());
-        command.addAll(NodeJvm.command());
-        command.addAll(List.of(
-                name.value(),
-                host.address(),
-                Integer.toString(PORT),
-                directory.toString(),
-                pace.name(),
-                String.join(",", contacts)));
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectError(ProcessBuilder.Redirect.appendTo(log.file().toFile()))
-                    .start();
-            NodeProcess node = new NodeProcess(name, process, log);
-            Thread reader = new Thread(node::read, "output of " + name);
-            reader.setDaemon(true);
-            reader.start();
-            return node;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Command command = Command.of(host.exec())
+                .args(NodeJvm.command())
+                .args(
+                        name.value(),
+                        host.address(),
+                        Integer.toString(PORT),
+                        directory.toString(),
+                        pace.name(),
+                        String.join(",", contacts));
+        NodeProcess node = new NodeProcess(name, command, log);
+        Thread reader = new Thread(node::read, "output of " + name);
+        reader.setDaemon(true);
+        reader.start();
+        return node;
     }
 
     NodeId name() {
@@ -92,13 +81,12 @@ final class NodeProcess implements AutoCloseable {
 
     /** Waits until the node runs, which does not mean that it has joined. */
     void awaitStarted() {
-        expect("started", START_SECONDS);
+        expect("started", Timeouts.PROCESS_TIMEOUT);
     }
 
     /** Both views now. Not to be called on a frozen node. */
     ViewSnapshot neighbours() {
-        sendLine("views");
-        return ViewSnapshot.parse(expect("views "));
+        return ViewSnapshot.parse(request("views", "views "));
     }
 
     /** The members as it knows them: each name and its status; none while it joins. Not to be asked of a frozen node. */
@@ -112,9 +100,8 @@ final class NodeProcess implements AutoCloseable {
     }
 
     private Map<NodeId, String> byName(String question) {
-        sendLine(question);
         Map<NodeId, String> answers = new TreeMap<>();
-        String answer = expect(question + " ");
+        String answer = request(question, question + " ");
         for (String member : answer.isEmpty() ? new String[0] : answer.split(",", -1)) {
             String[] parts = member.split("=", 2);
             answers.put(NodeId.of(parts[0]), parts[1]);
@@ -124,28 +111,24 @@ final class NodeProcess implements AutoCloseable {
 
     /** Broadcasts a text; when, on the machine's monotonic clock, in nanoseconds. */
     long publish(String text) {
-        sendLine("publish " + text);
-        return Long.parseLong(expect("published "));
+        return Long.parseLong(request("publish " + text, "published "));
     }
 
     /** When its first subscriber got a text, on the same clock; 0 if it has not. */
     long deliveredAt(String text) {
-        sendLine("time " + text);
-        return Long.parseLong(expect("time "));
+        return Long.parseLong(request("time " + text, "time "));
     }
 
     /** Broadcasts in full, announcements, grafts and prunes it sent since it started. */
     List<Long> gossipSent() {
-        sendLine("counts");
-        return Arrays.stream(expect("counts ").split(",", -1))
+        return Arrays.stream(request("counts", "counts ").split(",", -1))
                 .map(Long::valueOf)
                 .toList();
     }
 
     /** How often each of the node's two subscribers got a text. */
     List<Integer> deliveries(String text) {
-        sendLine("hear " + text);
-        return Arrays.stream(expect("heard ").split(",", -1))
+        return Arrays.stream(request("hear " + text, "heard ").split(",", -1))
                 .map(Integer::valueOf)
                 .toList();
     }
@@ -157,8 +140,9 @@ final class NodeProcess implements AutoCloseable {
 
     /** Sends a line; returns the response after the required prefix. Not to a frozen node. */
     String request(String line, String begin) {
-        sendLine(line);
-        return expect(begin);
+        requireAlive();
+        input().println(line);
+        return expect(begin, Timeouts.AWAIT_TIMEOUT);
     }
 
     /** The events so far, oldest first; the newest {@value MAX_EVENTS}. */
@@ -168,73 +152,36 @@ final class NodeProcess implements AutoCloseable {
         }
     }
 
-    /** What {@code kill -9} does; waits for the end. */
-    void kill() {
-        process.destroyForcibly();
-        awaitEnd();
-    }
-
     /** What {@code kill -STOP} does: the process is paused and does not know it. */
     void freeze() {
-        SystemCommand.signal("STOP", process.pid());
+        requireAlive();
+        signal("STOP");
         frozen = true;
     }
 
     /** What {@code kill -CONT} does. */
     void thaw() {
-        SystemCommand.signal("CONT", process.pid());
+        requireAlive();
+        signal("CONT");
         frozen = false;
     }
 
-    /** Kills the process, if it still runs. */
-    @Override
-    public void close() {
-        process.destroyForcibly();
-    }
-
-    private void awaitEnd() {
-        try {
-            if (!process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError(name + " does not end");
-            }
-        } catch (InterruptedException e) {
-            throw interrupted(e);
-        }
-    }
-
-    private void sendLine(String line) {
-        try {
-            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(name + " does not listen; see " + log.file(), e);
-        }
-    }
-
     /** The rest of the next answer, which must begin so. */
-    private String expect(String begin) {
-        return expect(begin, ANSWER_SECONDS);
-    }
-
-    private String expect(String begin, long seconds) {
+    private String expect(String begin, Duration timeout) {
         try {
-            String answer = answers.poll(seconds, TimeUnit.SECONDS);
+            String answer = answers.poll(timeout.toSeconds(), TimeUnit.SECONDS);
             if (answer == null || !answer.startsWith(begin)) {
                 throw new AssertionError(name + " answers '" + answer + "', not '" + begin + "'; see " + log.file());
             }
             return answer.substring(begin.length());
         } catch (InterruptedException e) {
-            throw interrupted(e);
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(e);
         }
     }
 
-    private static IllegalStateException interrupted(InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return new IllegalStateException(e);
-    }
-
     private void read() {
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+        try (BufferedReader out = reader()) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 if (line.startsWith("event ")) {
                     remember(ProcessEvent.parse(line.substring("event ".length())));

@@ -128,8 +128,8 @@ final class ProcessCluster implements AutoCloseable {
     /** Kills nodes, all at once. */
     void kill(List<Integer> numbers) {
         List<NodeProcess> victims = numbers.stream().map(this::node).toList();
-        victims.forEach(NodeProcess::close);
-        victims.forEach(NodeProcess::kill); // which waits for their ends
+        victims.forEach(victim -> victim.handle().destroyForcibly());
+        victims.forEach(NodeProcess::awaitExit);
         running.keySet().removeAll(numbers);
     }
 

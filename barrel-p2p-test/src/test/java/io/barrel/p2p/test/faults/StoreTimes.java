@@ -1,7 +1,6 @@
 package io.barrel.p2p.test.faults;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,23 +20,10 @@ class StoreTimes {
     private static final int ROUNDS = 5;
 
     /** What a node prints in a JVM of its own. */
-    private static List<Long> measure(Path directory, String what, int count) throws IOException {
-        SystemCommand.Result result = SystemCommand.run(
-                "",
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx1g",
-                        "-XX:+UseSerialGC",
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-Dlogback.configurationFile=logback-quiet.xml",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        StoreMain.class.getName(),
-                        directory.toString(),
-                        what,
-                        Integer.toString(count)));
-        assertThat(result.code()).as(result.output()).isZero();
-        String measured = result.output()
+    private static List<Long> measure(Path directory, String what, int count) {
+        String measured = Command.java("-Xmx1g", "-XX:+UseSerialGC", "-Dlogback.configurationFile=logback-quiet.xml")
+                .args(StoreMain.class.getName(), directory.toString(), what, Integer.toString(count))
+                .succeed()
                 .lines()
                 .filter(line -> line.startsWith(StoreMain.MEASURED))
                 .findFirst()

@@ -62,7 +62,7 @@ final class Clients implements AutoCloseable {
     }
 
     private void post(Container pod, String text) {
-        int status = pod.post("/api/messages", "{\"text\":\"" + text + "\"}");
+        int status = pod.post("/api/messages", "{\"text\":\"" + text + "\"}").statusCode();
         if (status != 202) {
             failures.add(text + ": " + status);
         }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.sample.deploy.PromQuery.Selector;
 import io.barrel.p2p.sample.deploy.Scrape.Sample;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -184,11 +185,10 @@ class ComposeIT {
 
     @Test
     void promtoolHasNothingToSayOfOurMetrics() throws IOException {
-        Tool.assumeInstalled("promtool");
+        Command.assumeInstalled("promtool");
         String text = cluster.node(STOPPED).text("/actuator/prometheus");
 
-        Tool.Result result = Tool.run(directory, Map.of(), text, List.of("promtool", "check", "metrics"))
-                .report("promtool check metrics");
+        Command.Result result = Command.of("promtool", "check", "metrics").run(text);
 
         assertThat(result.output().lines().filter(line -> line.contains("barrel_p2p")))
                 .as("but that Micrometer describes no observation")
@@ -266,7 +266,7 @@ class ComposeIT {
 
     /** Waits until it has seen the nodes, so that it sees what they count from here on. */
     private static void startPrometheus() throws IOException {
-        if (!Tool.isInstalled(PrometheusServer.PROGRAM)) {
+        if (!Command.isInstalled(PrometheusServer.PROGRAM)) {
             return;
         }
         PrometheusServer server = PrometheusServer.start(
@@ -281,7 +281,7 @@ class ComposeIT {
     }
 
     private static PrometheusServer prometheus() {
-        Tool.assumeInstalled(PrometheusServer.PROGRAM);
+        Command.assumeInstalled(PrometheusServer.PROGRAM);
         if (prometheus == null) {
             throw new AssertionError("Prometheus was not started");
         }
@@ -300,12 +300,11 @@ class ComposeIT {
         List<String> test = DeployFiles.strings(cluster.compose().service(node).at("/healthcheck/test"));
         assertThat(test.get(0)).isEqualTo("CMD");
         assertThat(test.get(3)).contains("/localhost/8080 ", "/actuator/health/readiness ");
-        return Tool.run(
-                        directory,
-                        test.stream()
-                                .skip(1)
-                                .map(word -> word.replace("/8080", "/" + port).replace("readiness", group))
-                                .toArray(String[]::new))
+        return Command.of(test.stream()
+                        .skip(1)
+                        .map(word -> word.replace("/8080", "/" + port).replace("readiness", group))
+                        .toList())
+                .run()
                 .code();
     }
 

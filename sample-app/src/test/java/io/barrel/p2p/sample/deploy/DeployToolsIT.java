@@ -3,6 +3,7 @@ package io.barrel.p2p.sample.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
+import io.barrel.testsupport.Command;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +35,7 @@ class DeployToolsIT {
 
     @Test
     void commandsOfThePageAboutMonitoringSucceed() throws IOException {
-        Tool.assumeInstalled("promtool");
+        Command.assumeInstalled("promtool");
         List<String> commands = DeployFiles.text(
                         DeployFiles.PROJECT.resolve("docs").resolve(PAGE))
                 .lines()
@@ -44,16 +45,16 @@ class DeployToolsIT {
 
         assertThat(commands).hasSize(2).allMatch(command -> command.startsWith("promtool "));
         for (String command : commands) {
-            Tool.Result result = Tool.run(DeployFiles.PROJECT, "bash", "-c", command);
-
-            assertThat(result.report(command).code()).as(command).isZero();
-            assertThat(result.output()).contains("SUCCESS");
+            assertThat(Command.of("bash", "-c", command)
+                            .directory(DeployFiles.PROJECT)
+                            .succeed())
+                    .contains("SUCCESS");
         }
     }
 
     @Test
     void promtoolTakesTheConfigurationOfCompose() throws IOException {
-        Tool.assumeInstalled("promtool");
+        Command.assumeInstalled("promtool");
         Path etc = Path.of("/etc/prometheus");
         for (ComposeFile.Mount mount : compose.mounts("prometheus")) {
             if (!mount.isVolume()) {
@@ -61,15 +62,13 @@ class DeployToolsIT {
             }
         }
 
-        Tool.Result result = Tool.run(directory, "promtool", "check", "config", "prometheus.yml");
-
-        assertThat(result.report("promtool check config prometheus.yml").code()).isZero();
-        assertThat(result.output()).contains("rules.yml");
+        Command check = Command.of("promtool", "check", "config", "prometheus.yml");
+        assertThat(check.directory(directory).succeed()).contains("rules.yml");
     }
 
     @Test
     void promtoolRefusesARuleOfAMetricThatIsMisspelt() throws IOException {
-        Tool.assumeInstalled("promtool");
+        Command.assumeInstalled("promtool");
         String rules = DeployFiles.text(Monitoring.RULES);
         ObjectNode tests = (ObjectNode) DeployFiles.yaml(Monitoring.RULE_TESTS);
         JsonNode one = tests.withArray("tests")
@@ -82,7 +81,9 @@ class DeployToolsIT {
 
         for (String metric : List.of("peer_down_total", "peers_down_total")) {
             Files.writeString(directory.resolve("rules.yml"), rules.replace("peer_down_total", metric));
-            boolean passes = Tool.run(directory, "promtool", "test", "rules", file.toString())
+            boolean passes = Command.of("promtool", "test", "rules", file.toString())
+                            .directory(directory)
+                            .run()
                             .code()
                     == 0;
             assertThat(passes).as(metric).isEqualTo(metric.equals("peer_down_total"));
@@ -91,17 +92,13 @@ class DeployToolsIT {
 
     @Test
     void composeReadsTheFileAsWeDo() throws IOException {
-        List<String> program = compose();
+        String output = compose()
+                .args("-f", ComposeFile.FILE.toString(), "config")
+                .environment(COOKIE, "a-secret")
+                .directory(DeployFiles.PROJECT)
+                .succeed();
 
-        Tool.Result result = Tool.run(
-                DeployFiles.PROJECT,
-                Map.of(COOKIE, "a-secret"),
-                "",
-                Stream.concat(program.stream(), Stream.of("-f", ComposeFile.FILE.toString(), "config"))
-                        .toList());
-
-        assertThat(result.code()).as(result.output()).isZero();
-        JsonNode config = DeployFiles.parseYaml(result.output());
+        JsonNode config = DeployFiles.parseYaml(output);
         assertThat(config.path("services").propertyNames()).containsExactlyInAnyOrderElementsOf(compose.services());
         for (String node : compose.nodes()) {
             JsonNode service = config.path("services").path(node);
@@ -114,15 +111,13 @@ class DeployToolsIT {
 
     @Test
     void composeRefusesToStartWithoutACookie() throws IOException {
-        List<String> program = compose();
         Path copy = Files.copy(ComposeFile.FILE, directory.resolve("compose.yaml"));
 
-        Tool.Result result = Tool.run(
-                directory,
-                Map.of(COOKIE, ""),
-                "",
-                Stream.concat(program.stream(), Stream.of("-f", copy.toString(), "config"))
-                        .toList());
+        Command.Result result = compose()
+                .args("-f", copy.toString(), "config")
+                .environment(COOKIE, "")
+                .directory(directory)
+                .run();
 
         assertThat(result.code()).isNotZero();
         assertThat(result.output()).contains("put your own secret into deploy/compose/.env");
@@ -131,18 +126,15 @@ class DeployToolsIT {
     @ParameterizedTest
     @EnumSource(Workload.class)
     void kustomizeNamesTheImageAndTheSecret(Workload workload) throws IOException {
-        Tool.assumeInstalled("kubectl");
+        Command.assumeInstalled("kubectl");
         FileSystemUtils.copyRecursively(DeployFiles.DEPLOY, directory);
         Files.writeString(directory.resolve("kubernetes/cookie.env"), COOKIE + "=a-secret\n");
 
-        Tool.Result result = Tool.run(
-                directory,
-                "kubectl",
-                "kustomize",
-                workload.directory().getFileName().toString());
+        String name = workload.directory().getFileName().toString();
+        String output =
+                Command.of("kubectl", "kustomize", name).directory(directory).succeed();
 
-        assertThat(result.code()).as(result.output()).isZero();
-        List<JsonNode> rendered = Stream.of(result.output().split("(?m)^---$", -1))
+        List<JsonNode> rendered = Stream.of(output.split("(?m)^---$", -1))
                 .map(DeployFiles::parseYaml)
                 .toList();
         List<HasMetadata> objects = rendered.stream()
@@ -166,15 +158,14 @@ class DeployToolsIT {
     }
 
     /** How compose is called here; skips the test where there is none that knows files without a version. */
-    private List<String> compose() throws IOException {
+    private static Command compose() {
         for (List<String> program : List.of(List.of("docker", "compose"), List.of("docker-compose"))) {
-            if (Tool.isInstalled(program.get(0))) {
-                Tool.Result version = Tool.run(
-                        directory,
-                        Stream.concat(program.stream(), Stream.of("version", "--short"))
-                                .toArray(String[]::new));
-                if (version.code() == 0 && version.output().matches("v?(1\\.(2[789]|[3-9]\\d)|[2-9]|\\d\\d).*")) {
-                    return program;
+            if (Command.isInstalled(program.get(0))) {
+                Command.Result version =
+                        Command.of(program).args("version", "--short").run();
+                if (version.code() == 0
+                        && version.output().strip().matches("v?(1\\.(2[789]|[3-9]\\d)|[2-9]|\\d\\d).*")) {
+                    return Command.of(program);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package io.barrel.p2p.sample.deploy;
 
 import io.barrel.p2p.sample.NodeProcess;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -94,15 +95,11 @@ final class Image {
 
     private static void run(List<String> command, Path root, Path workDirectory) throws IOException {
         switch (command.get(0)) {
-            case "java" -> {
-                Tool.Result result = Tool.run(
-                        workDirectory,
-                        Stream.concat(Stream.of(java()), command.stream().skip(1))
-                                .toArray(String[]::new));
-                if (result.code() != 0) {
-                    throw new IOException(command + ": " + result.output());
-                }
-            }
+            case "java" ->
+                Command.of(Command.JAVA)
+                        .args(command.subList(1, command.size()))
+                        .directory(workDirectory)
+                        .succeed();
             case "install" -> Files.createDirectories(within(root, command.get(command.size() - 1)));
             default -> throw new IOException("not known here: " + command);
         }
@@ -110,10 +107,6 @@ final class Image {
 
     private static Path within(Path root, String path) {
         return root.resolve(Path.of("/").relativize(Path.of(path)));
-    }
-
-    static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     Dockerfile.Stage stage() {

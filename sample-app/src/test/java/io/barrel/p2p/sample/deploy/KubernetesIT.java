@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.sample.deploy.KubernetesManifests.Workload;
+import io.barrel.testsupport.Command;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +90,7 @@ class KubernetesIT {
 
         Container silent = start(image, names.get(1), hosts.get(1));
         awaitProbes(silent, 200, 200, 200);
-        silent.freeze();
+        silent.signal("STOP");
         await().atMost(PATIENCE)
                 .until(() -> first.json("/actuator/health")
                         .at("/components/p2p/details/state")
@@ -200,7 +201,8 @@ class KubernetesIT {
     }
 
     private void run(String command) throws IOException {
-        assertThat(Tool.run(directory, "bash", "-c", command)).isEqualTo(new Tool.Result(0, ""));
+        assertThat(Command.of("bash", "-c", command).directory(directory).succeed())
+                .isBlank();
     }
 
     /** What the pods get of the generated secret. */

@@ -2,6 +2,8 @@ package io.barrel.p2p.sample.deploy;
 
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -21,7 +23,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A real Prometheus with the configuration of compose, but for its targets and its pace, and with the rules. */
-final class PrometheusServer implements AutoCloseable {
+final class PrometheusServer extends ChildProcess {
 
     static final String PROGRAM = "prometheus";
 
@@ -30,11 +32,10 @@ final class PrometheusServer implements AutoCloseable {
     private static final HttpClient http = HttpClient.newHttpClient();
     private static final JsonMapper json = new JsonMapper();
 
-    private final Process process;
     private final String url;
 
-    private PrometheusServer(Process process, String url) {
-        this.process = process;
+    private PrometheusServer(Command command, Path log, String url) {
+        super(command, log);
         this.url = url;
     }
 
@@ -52,16 +53,13 @@ final class PrometheusServer implements AutoCloseable {
         Files.copy(Monitoring.RULES, directory.resolve("rules.yml"));
         Path file = Files.writeString(directory.resolve("prometheus.yml"), json.writeValueAsString(config));
         String address = "127.0.0.1:" + Host.freePort();
-        Process process = new ProcessBuilder(
+        Command command = Command.of(
                         PROGRAM,
                         "--config.file=" + file,
                         "--storage.tsdb.path=" + directory.resolve("data"),
                         "--web.listen-address=" + address)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        PrometheusServer server = new PrometheusServer(process, "http://" + address);
+                .directory(directory);
+        PrometheusServer server = new PrometheusServer(command, log, "http://" + address);
         await().alias("Prometheus; see " + log).atMost(PATIENCE).until(server::isReady);
         return server;
     }
@@ -100,9 +98,7 @@ final class PrometheusServer implements AutoCloseable {
     }
 
     private boolean isReady() throws IOException {
-        if (!process.isAlive()) {
-            throw new IllegalStateException("exit code " + process.exitValue());
-        }
+        requireAlive();
         try {
             return send("/-/ready").statusCode() == 200;
         } catch (ConnectException notYet) {
@@ -118,10 +114,5 @@ final class PrometheusServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IllegalStateException(e);
         }
-    }
-
-    @Override
-    public void close() {
-        process.destroyForcibly();
     }
 }

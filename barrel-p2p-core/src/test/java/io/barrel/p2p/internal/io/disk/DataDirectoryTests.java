@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.io.disk;
 
+import static io.barrel.testsupport.FileModes.assertMode;
+import static io.barrel.testsupport.FileModes.setMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
@@ -10,14 +12,16 @@ import io.barrel.p2p.error.NodeStartException.Kind;
 import io.barrel.p2p.internal.base.clock.HybridClock;
 import io.barrel.p2p.wire.MalformedInputException;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Random;
@@ -51,23 +55,25 @@ class DataDirectoryTests {
             assertThat(directory.path()).isEqualTo(deep);
         }
 
-        assertThat(permissions(path)).isEqualTo("rwx------");
-        assertThat(permissions(deep)).isEqualTo("rwx------");
+        assertMode(path, "rwx------");
+        assertMode(deep, "rwx------");
     }
 
     @Test
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void existingDirectoryKeepsItsPermissionsAndMayBeALink() throws IOException {
         Files.createDirectory(path);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-x---"));
+        setMode(path, "rwxr-x---");
         Path link = Files.createSymbolicLink(parent.resolve("link"), path);
         try (DataDirectory directory = open(link)) {
             assertThat(directory.incarnation()).isZero();
         }
 
-        assertThat(permissions(path)).isEqualTo("rwxr-x---");
+        assertMode(path, "rwxr-x---");
     }
 
     @Test
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void secondNodeOfTheSameProcessIsRejectedAndTheFirstKeepsItsLock() throws Exception {
         Path link = Files.createSymbolicLink(parent.resolve("link"), path);
         try (DataDirectory first = open(path)) {
@@ -84,6 +90,7 @@ class DataDirectoryTests {
     }
 
     @Test
+    @Requires(HostFeature.DELETION_OF_OPEN_FILES)
     void nodeOfAnotherClassLoaderIsRejectedAndTheFirstKeepsItsLock() throws Exception {
         URL classes = DirectoryLock.class.getProtectionDomain().getCodeSource().getLocation();
         try (DataDirectory first = open(path);
@@ -102,7 +109,7 @@ class DataDirectoryTests {
     @Test
     void directoryLockedByAnotherProcessIsRefusedWithARemedy() throws Exception {
         Files.createDirectory(path);
-        LockHolder holder = LockHolder.start(path.resolve(DirectoryLock.FILE));
+        LockHolder holder = new LockHolder(path.resolve(DirectoryLock.FILE), parent.resolve("holder.log"));
         try {
             refused(() -> open(path), Kind.DATA_DIRECTORY_LOCKED, path.toString(), "another process");
             assertThatExceptionOfType(NodeStartException.class)
@@ -189,7 +196,9 @@ class DataDirectoryTests {
         try (DataDirectory directory = open(path)) {
             refused(() -> directory.nodeName(Optional.empty(), () -> A), Kind.UNREADABLE_FILE, "node.name");
         }
-        assertThat(path.resolve("node.name")).hasContent(text);
+        assertThat(path.resolve("node.name"))
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(text);
     }
 
     @Test
@@ -352,7 +361,7 @@ class DataDirectoryTests {
     }
 
     private boolean lockedForOtherProcesses() throws Exception {
-        LockHolder other = LockHolder.start(path.resolve(DirectoryLock.FILE));
+        LockHolder other = new LockHolder(path.resolve(DirectoryLock.FILE), parent.resolve("holder.log"));
         other.kill();
         return !other.holdsTheLock();
     }
@@ -368,10 +377,6 @@ class DataDirectoryTests {
                     .allSatisfy(part -> assertThat(e.getMessage()).contains(part));
             assertThat(e.remedy()).isNotBlank();
         });
-    }
-
-    private static String permissions(Path path) throws IOException {
-        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
 import io.barrel.p2p.store.StoreException;
 import io.barrel.p2p.store.StoreException.Reason;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.Command;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -21,7 +22,6 @@ import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,27 +41,19 @@ class FullDiskTests {
     private boolean mounted;
 
     @BeforeEach
-    void mount() throws Exception {
-        mounted = run("mount", "-t", "tmpfs", "-o", "size=2m", "tmpfs", disk.toString());
+    void mount() {
+        Command.assumeInstalled("mount");
+        mounted = Command.of("mount", "-t", "tmpfs", "-o", "size=2m", "tmpfs", disk.toString())
+                        .run()
+                        .code()
+                == 0;
         assumeTrue(mounted, "a file system can be mounted");
     }
 
     @AfterEach
-    void unmount() throws Exception {
+    void unmount() {
         if (mounted) {
-            assertThat(run("umount", disk.toString())).isTrue();
-        }
-    }
-
-    private static boolean run(String... command) throws InterruptedException {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor(30, TimeUnit.SECONDS) && process.exitValue() == 0;
-        } catch (IOException e) {
-            return false;
+            Command.of("umount", disk.toString()).succeed();
         }
     }
 

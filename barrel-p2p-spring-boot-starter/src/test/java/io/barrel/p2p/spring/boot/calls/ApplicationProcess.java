@@ -1,22 +1,21 @@
 package io.barrel.p2p.spring.boot.calls;
 
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** An application in a process of its own, which may be ended and started again. */
 final class ApplicationProcess implements AutoCloseable {
 
-    private static final long PATIENCE = 60;
-
     private final NodeId name;
     private final Path directory;
     private final List<String> properties;
-    private Process process;
+    private ChildProcess process;
 
     /**
      * Starts one, which is not up yet when this returns.
@@ -32,25 +31,15 @@ final class ApplicationProcess implements AutoCloseable {
         this.process = start(main, List.of());
     }
 
-    private Process start(Class<?> main, List<String> changed) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    private ChildProcess start(Class<?> main, List<String> changed) {
+        Command command = Command.lightJava(
                 "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
                 "-Dbarrel.p2p.node-name=" + name,
-                "-Dbarrel.p2p.data-dir=" + directory.resolve(name.name())));
-        properties.forEach(property -> command.add("-D" + property));
-        command.add(main.getName());
-        changed.forEach(property -> command.add("--" + property));
-        Files.createDirectories(log().getParent());
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                .start();
+                "-Dbarrel.p2p.data-dir=" + directory.resolve(name.name()));
+        properties.forEach(property -> command.args("-D" + property));
+        command.args(main.getName());
+        changed.forEach(property -> command.args("--" + property));
+        return command.appendLog().start(log());
     }
 
     NodeId name() {
@@ -64,33 +53,22 @@ final class ApplicationProcess implements AutoCloseable {
 
     /** Throws if it has ended by itself. */
     void requireAlive() {
-        if (!process.isAlive()) {
-            throw new IllegalStateException(
-                    name + " ended with " + process.exitValue() + ": see its log in target/calls");
-        }
+        process.requireAlive();
     }
 
     /** As {@code kill} does, and waits for the end. */
-    void stop() throws InterruptedException {
-        process.destroy();
-        if (!process.waitFor(PATIENCE, TimeUnit.SECONDS)) {
-            throw new AssertionError(name + " does not stop");
-        }
-    }
-
-    /** As {@code kill -9} does. */
-    void kill() throws InterruptedException {
-        process.destroyForcibly().waitFor();
+    void stop() {
+        process.stop(Timeouts.PROCESS_TIMEOUT);
     }
 
     /** Stops it, and starts another in its place, with the same data and some properties changed. */
-    void replace(Class<?> main, String... changed) throws IOException, InterruptedException {
+    void replace(Class<?> main, String... changed) {
         stop();
         process = start(main, List.of(changed));
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.close();
     }
 }

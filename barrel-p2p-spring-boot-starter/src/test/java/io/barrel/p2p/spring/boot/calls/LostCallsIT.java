@@ -188,7 +188,7 @@ class LostCallsIT {
 
     @Test
     @Order(2)
-    void stoppedInstanceFailsNoCall() throws InterruptedException {
+    void stoppedInstanceFailsNoCall() {
         ApplicationProcess called = called();
         called.stop();
         shops.remove(called);
@@ -199,7 +199,7 @@ class LostCallsIT {
 
     @Test
     @Order(3)
-    void instancesRestartedOneAfterTheOtherFailNoCall() throws IOException, InterruptedException {
+    void instancesRestartedOneAfterTheOtherFailNoCall() {
         for (ApplicationProcess shop : shops) {
             shop.replace(Shop.class);
             awaitOpen(2);
@@ -210,7 +210,7 @@ class LostCallsIT {
 
     @Test
     @Order(4)
-    void newCookieFailsNoCall() throws IOException, InterruptedException {
+    void newCookieFailsNoCall() {
         for (ApplicationProcess shop : shops) {
             shop.replace(Shop.class, "barrel.p2p.cookie=another secret", "barrel.p2p.previous-cookies=" + COOKIE);
             awaitOpen(2);
@@ -221,9 +221,9 @@ class LostCallsIT {
 
     @Test
     @Order(5)
-    void killedInstanceFailsOnlyWhatItHadAndMayNotBeRepeated() throws InterruptedException {
+    void killedInstanceFailsOnlyWhatItHadAndMayNotBeRepeated() {
         ApplicationProcess called = called();
-        called.kill();
+        called.close();
         shops.remove(called);
         awaitOpen(1);
 

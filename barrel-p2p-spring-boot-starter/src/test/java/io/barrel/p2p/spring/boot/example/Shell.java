@@ -1,14 +1,13 @@
 package io.barrel.p2p.spring.boot.example;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barrel.p2p.spring.boot.NodeApplication;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.HostFeature;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Runs commands of a page in bash, with the hosts of the page replaced by nodes of the test. */
 final class Shell {
@@ -16,7 +15,9 @@ final class Shell {
     private final Path directory;
     private final Map<String, String> replacements = new LinkedHashMap<>();
 
+    /** Skips the test where the commands cannot run. */
     Shell(Path directory) {
+        assumeTrue(HostFeature.BASH.isPresent(), "bash and curl are needed");
         this.directory = directory;
     }
 
@@ -32,18 +33,12 @@ final class Shell {
     }
 
     /** What the command printed; it must end well. */
-    String run(String command) throws IOException, InterruptedException {
+    String run(String command) {
         String replaced = command;
         for (Map.Entry<String, String> replacement : replacements.entrySet()) {
             replaced = replaced.replace(replacement.getKey(), replacement.getValue());
         }
-        Process process = new ProcessBuilder("bash", "-c", replaced)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(20, TimeUnit.SECONDS)).as(replaced).isTrue();
-        assertThat(process.exitValue()).as(replaced + "\n" + output).isZero();
-        return output;
+        // Not as an argument, whose quotes Windows would not preserve.
+        return Command.of("bash").directory(directory).succeed(replaced);
     }
 }

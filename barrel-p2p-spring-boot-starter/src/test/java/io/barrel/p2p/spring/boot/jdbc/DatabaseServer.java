@@ -3,6 +3,8 @@ package io.barrel.p2p.spring.boot.jdbc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +16,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -35,7 +36,7 @@ public abstract class DatabaseServer implements AutoCloseable {
     final int port;
 
     private final AtomicInteger databases = new AtomicInteger();
-    private volatile @Nullable Process process;
+    private volatile @Nullable ChildProcess process;
 
     DatabaseServer() throws IOException {
         this.directory = Files.createTempDirectory("database");
@@ -62,33 +63,26 @@ public abstract class DatabaseServer implements AutoCloseable {
     }
 
     /** Runs a program to its successful end. */
-    final void initialize(List<String> command) throws IOException {
-        Process initializing = launch(command);
-        assertThat(initializing.onExit()).succeedsWithin(PATIENCE);
-        assertThat(initializing.exitValue()).as(log()).isZero();
+    final void initialize(List<String> command) {
+        ChildProcess initializing = launch(command);
+        assertThat(initializing.awaitExit()).as(initializing::output).isZero();
     }
 
     /** Starts the server and waits until it answers. */
-    final void serve(List<String> command) throws IOException {
-        Process serving = launch(command);
+    final void serve(List<String> command) {
+        ChildProcess serving = launch(command);
         await().atMost(PATIENCE).until(() -> answers(serving));
     }
 
-    private Process launch(List<String> command) throws IOException {
-        Process launched = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve("server.log").toFile()))
-                .start();
+    private ChildProcess launch(List<String> command) {
+        ChildProcess launched =
+                Command.of(command).directory(directory).appendLog().start(directory.resolve("server.log"));
         process = launched;
         return launched;
     }
 
-    private boolean answers(Process serving) throws IOException {
-        if (!serving.isAlive()) {
-            throw new IllegalStateException("The database server ended: " + log());
-        }
+    private boolean answers(ChildProcess serving) {
+        serving.requireAlive();
         try (Connection connection = DriverManager.getConnection(url(systemDatabase()))) {
             return connection.isValid(0);
         } catch (SQLException e) {
@@ -96,16 +90,12 @@ public abstract class DatabaseServer implements AutoCloseable {
         }
     }
 
-    private String log() throws IOException {
-        return Files.readString(directory.resolve("server.log"));
-    }
-
     /** Ends the server as a crash would, and keeps its data. */
-    public final void stop() throws IOException {
-        Process running = process;
+    public final void stop() {
+        ChildProcess running = process;
         if (running != null && running.isAlive()) {
-            new ProcessBuilder("sh", "-c", "kill -" + stopSignal() + " " + running.pid()).start();
-            assertThat(running.onExit()).succeedsWithin(PATIENCE);
+            running.signal(stopSignal());
+            running.awaitExit();
         }
     }
 
@@ -121,6 +111,6 @@ public abstract class DatabaseServer implements AutoCloseable {
     }
 
     static Stream<Path> searchPath() {
-        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator)).map(Path::of);
+        return Command.searchPath().map(File::toPath);
     }
 }

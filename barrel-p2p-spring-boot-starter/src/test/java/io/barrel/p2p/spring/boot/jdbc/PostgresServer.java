@@ -1,9 +1,7 @@
 package io.barrel.p2p.spring.boot.jdbc;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.barrel.testsupport.Command;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,13 +74,10 @@ public final class PostgresServer extends DatabaseServer {
         return server;
     }
 
-    private void runClient(String program, String url, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(
-                List.of(programs.resolve(program).toString(), "--dbname=" + url.substring("jdbc:".length())));
-        command.addAll(List.of(arguments));
-        Process client = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(client.onExit().join().exitValue()).as(output).isZero();
+    private void runClient(String program, String url, String... arguments) {
+        Command.of(programs.resolve(program).toString(), "--dbname=" + url.substring("jdbc:".length()))
+                .args(arguments)
+                .succeed();
     }
 
     /** The JDBC URL of this server's copy of the database at another URL. */

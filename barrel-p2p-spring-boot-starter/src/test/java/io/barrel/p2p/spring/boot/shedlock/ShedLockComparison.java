@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.spring.boot.shedlock.TaskRecord.Figures;
 import io.barrel.p2p.spring.boot.shedlock.TaskRecord.Task;
-import java.io.File;
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
+import io.barrel.testsupport.Timeouts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +52,7 @@ class ShedLockComparison {
     }
 
     @Test
-    void compare() throws IOException, InterruptedException {
+    void compare() throws IOException {
         FileSystemUtils.deleteRecursively(DIRECTORY);
         Result table = play("table");
         Result ours = play("starter");
@@ -96,9 +98,9 @@ class ShedLockComparison {
         }
     }
 
-    private static Result play(String provider) throws IOException, InterruptedException {
+    private static Result play(String provider) throws IOException {
         Path directory = Files.createDirectories(DIRECTORY.resolve(provider));
-        Deque<Process> running = new ArrayDeque<>();
+        Deque<ChildProcess> running = new ArrayDeque<>();
         List<Phase> phases = new ArrayList<>();
         try {
             for (int i = 0; i < INSTANCES; i++) {
@@ -108,24 +110,21 @@ class ShedLockComparison {
             long from = until((System.currentTimeMillis() + 25_000) / 20_000 * 20_000 + 700);
             for (int i = 0; i < INSTANCES; i++) {
                 start(directory, "new" + i, running);
-                running.getFirst().destroy();
-                running.getFirst().waitFor();
+                running.getFirst().stop(Timeouts.PROCESS_TIMEOUT);
                 running.removeFirst();
                 until(from + (i + 1) * STEP.toMillis());
             }
             from = end("rolling update", from, System.currentTimeMillis(), phases);
 
             // The oldest instance, which leads the elections if any does.
-            running.removeFirst().destroyForcibly().waitFor();
+            running.removeFirst().kill();
             from = end("kill", from, from + PHASE.toMillis(), phases);
 
             Files.createFile(directory.resolve(FiveTasks.WORK));
             end("busy scheduler", from, from + PHASE.toMillis(), phases);
             return new Result(new TaskRecord(directory.resolve(FiveTasks.RECORD)), phases);
         } finally {
-            for (Process process : running) {
-                process.destroyForcibly().waitFor();
-            }
+            running.forEach(ChildProcess::close);
         }
     }
 
@@ -140,14 +139,9 @@ class ShedLockComparison {
     }
 
     /** Starts an instance with an empty data directory, and waits until it is ready. */
-    private static void start(Path directory, String node, Deque<Process> running) throws IOException {
-        running.add(new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-Xmx256m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
+    private static void start(Path directory, String node, Deque<ChildProcess> running) {
+        running.add(Command.lightJava("-Xmx256m")
+                .args(
                         FiveTasks.class.getName(),
                         "--node=" + node,
                         "--spring.main.web-application-type=none",
@@ -159,10 +153,8 @@ class ShedLockComparison {
                         "--barrel.p2p.listen-port=0",
                         "--barrel.p2p.data-dir=" + directory.resolve(node),
                         "--barrel.p2p.discovery.dir=" + directory.resolve("discovery"))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(new File(directory.toFile(), node + ".log"))
-                .start());
+                .directory(directory)
+                .start(directory.resolve(node + ".log")));
         await().atMost(PATIENCE).until(() -> new TaskRecord(directory.resolve(FiveTasks.RECORD)).isReady(node));
     }
 }

@@ -2,14 +2,12 @@ package io.barrel.p2p.spring.boot.jdbc.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.testsupport.ChildProcess;
+import io.barrel.testsupport.Command;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A Spring Boot application with {@link Commands}, in a process of its own. Thread-safe. */
-public final class ApplicationProcess implements AutoCloseable {
+public final class ApplicationProcess extends ChildProcess {
 
     public static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -26,38 +24,24 @@ public final class ApplicationProcess implements AutoCloseable {
     static final long STARTED = 0;
 
     private final String name;
-    private final Process process;
-    private final PrintStream input;
     private final AtomicLong ids = new AtomicLong(STARTED);
     private final CompletableFuture<String> started = new CompletableFuture<>();
     private final Map<Long, CompletableFuture<String>> pending = new ConcurrentHashMap<>(Map.of(STARTED, started));
     private volatile boolean ended;
 
     /** Starts one and returns at once. It works in the directory, and logs to {@code <name>.log} there. */
-    public ApplicationProcess(String mainClass, Path directory, String name, List<String> properties)
-            throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xms256m",
-                "-Xmx256m",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                mainClass,
-                "--process=" + name,
-                "--spring.main.web-application-type=none",
-                "--spring.main.banner-mode=off"));
-        properties.forEach(property -> command.add("--" + property));
+    public ApplicationProcess(String mainClass, Path directory, String name, List<String> properties) {
+        super(
+                Command.lightJava("-Xms256m", "-Xmx256m")
+                        .args(mainClass, "--process=" + name)
+                        .args("--spring.main.web-application-type=none", "--spring.main.banner-mode=off")
+                        .args(properties.stream().map("--"::concat).toList())
+                        .directory(directory)
+                        .interactive(),
+                directory.resolve(name + ".log"));
         this.name = name;
-        this.process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectError(directory.resolve(name + ".log").toFile())
-                .start();
-        this.input = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
         // A paused process would not notice the end of its input.
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
+        Runtime.getRuntime().addShutdownHook(new Thread(handle()::destroyForcibly));
         Thread reader = new Thread(this::readAnswers, name);
         reader.setDaemon(true);
         reader.start();
@@ -65,7 +49,7 @@ public final class ApplicationProcess implements AutoCloseable {
 
     private void readAnswers() {
         IOException end = new IOException(name + " has ended");
-        try (BufferedReader answers = process.inputReader(StandardCharsets.UTF_8)) {
+        try (BufferedReader answers = reader()) {
             for (String line = answers.readLine(); line != null; line = answers.readLine()) {
                 String[] words = line.split(" ", 3);
                 CompletableFuture<String> answer = pending.remove(Long.valueOf(words[0]));
@@ -90,7 +74,7 @@ public final class ApplicationProcess implements AutoCloseable {
         if (ended) {
             answer.completeExceptionally(new IOException(name + " has ended"));
         } else {
-            input.println(id + " " + command);
+            input().println(id + " " + command);
         }
         return answer;
     }
@@ -115,33 +99,5 @@ public final class ApplicationProcess implements AutoCloseable {
 
     public void awaitStart() {
         assertThat(started).as("the start of %s", name).succeedsWithin(PATIENCE);
-    }
-
-    public boolean isAlive() {
-        return process.isAlive();
-    }
-
-    /** Sends a signal, such as {@code STOP}, unless the process has ended. */
-    public void signal(String signal) {
-        try {
-            if (process.isAlive()) {
-                Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start();
-                assertThat(kill.onExit()).succeedsWithin(PATIENCE);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Waits for the end of the process, and returns its exit code. */
-    public int awaitExit() {
-        assertThat(process.onExit()).as("the end of %s", name).succeedsWithin(PATIENCE);
-        return process.exitValue();
-    }
-
-    @Override
-    public void close() {
-        signal("KILL");
-        awaitExit();
     }
 }
