@@ -1,6 +1,7 @@
 package io.barrel.p2p;
 
 import static io.barrel.p2p.backup.ImportMode.KEEP_VERSIONS;
+import static io.barrel.testsupport.FileModes.assertMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
@@ -11,13 +12,13 @@ import io.barrel.p2p.backup.BackupFile;
 import io.barrel.p2p.backup.Backups;
 import io.barrel.p2p.backup.ExportOptions;
 import io.barrel.p2p.backup.ImportMode;
+import io.barrel.testsupport.HostFeature;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +64,7 @@ class BackupTests extends BackupsTest {
         writing.set(false);
         done(writer);
 
-        if (Files.getFileStore(base).supportsFileAttributeView("posix")) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backup.path())))
-                    .isEqualTo("rw-------");
-        }
+        assertMode(backup.path(), "rw-------");
         restore(backup, "b");
         Map<String, String> restored = map(ready(start("b"))).snapshot();
         assertThat(restored).hasSizeGreaterThanOrEqualTo(before);
@@ -115,7 +113,9 @@ class BackupTests extends BackupsTest {
         Path outside = Files.move(first, base.resolve("outside.db"));
         assertThat(backups.backup().path()).exists();
 
-        Files.createSymbolicLink(first.resolveSibling("link.db"), outside);
+        if (HostFeature.SYMBOLIC_LINKS.isPresent()) {
+            Files.createSymbolicLink(first.resolveSibling("link.db"), outside);
+        }
         for (String name : List.of("coordination.db", "../../outside.db", outside.toString(), "link.db", "", "\0")) {
             assertRefused(Reason.UNKNOWN_FILE, () -> backups.delete(name));
             assertRefused(Reason.UNKNOWN_FILE, () -> backups.importFile(name, KEEP_VERSIONS));

@@ -16,6 +16,8 @@ import io.barrel.p2p.file.ReceiverFailedException;
 import io.barrel.p2p.stream.PeerStream;
 import io.barrel.p2p.stream.StreamException;
 import io.barrel.p2p.stream.StreamFailure;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -161,6 +163,7 @@ class FileTransferTests extends LocalNodesTest {
     }
 
     @Test
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void fileArrivesWhileAnotherOneIsTakenAway() throws IOException {
         accept(LENGTH, received::add);
         // Is listed, but not there any more when it is accessed.

@@ -69,6 +69,11 @@ final class FileLocks {
         return lock;
     }
 
+    /** Releases all locks of this process. Until then, Windows may refuse to delete their directory. */
+    static void releaseAll() {
+        HELD.forEach(FileLocks::release);
+    }
+
     /** Releases a lock. */
     static void release(FileLock lock) {
         HELD.remove(lock);

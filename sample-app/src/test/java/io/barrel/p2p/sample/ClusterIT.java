@@ -3,6 +3,8 @@ package io.barrel.p2p.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,8 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes that share nothing but a directory: they meet, one fails, one leaves. */
@@ -40,7 +40,7 @@ class ClusterIT {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+    @Requires(HostFeature.PROC_FILE_SYSTEM)
     void everyNodeSeesTheOthersThroughOneUdpPort() {
         List<NodeProcess> three = List.of(
                 nodes.startOnAnyPort(Nodes.STEADY),

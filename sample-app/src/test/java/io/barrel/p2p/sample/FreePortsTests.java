@@ -2,14 +2,15 @@ package io.barrel.p2p.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,11 @@ class FreePortsTests {
 
     @TempDir
     private Path directory;
+
+    @AfterEach
+    void releaseLocks() {
+        FileLocks.releaseAll();
+    }
 
     @ParameterizedTest
     @EnumSource
@@ -51,7 +57,7 @@ class FreePortsTests {
 
     @ParameterizedTest
     @EnumSource
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "elsewhere 127.0.0.2 is not an address by itself")
+    @Requires(HostFeature.LOOPBACK_RANGE)
     void portOfAnotherAddressIsNotTaken(FreePorts ports) throws IOException {
         int first = unused();
         try (Closeable taken = ports.bind(new InetSocketAddress("127.0.0.2", first))) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -16,6 +17,11 @@ class FreeSlotTests {
 
     @TempDir
     private Path directory;
+
+    @AfterEach
+    void releaseLocks() {
+        FileLocks.releaseAll();
+    }
 
     @Test
     void claimedSlotIsNotGivenAgain() {

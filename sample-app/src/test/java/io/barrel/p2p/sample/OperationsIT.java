@@ -1,5 +1,6 @@
 package io.barrel.p2p.sample;
 
+import static io.barrel.testsupport.FileModes.assertMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -7,15 +8,12 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -151,7 +149,6 @@ class OperationsIT {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "reads POSIX permissions")
     void unrestrictedEndpointRotatesTheIdentityAndKeepsABackup() throws IOException {
         byte[] oldKey = Files.readAllBytes(keysOf(unrestricted).resolve("node.key"));
         String oldFingerprint = unrestricted.node().fingerprint();
@@ -164,8 +161,8 @@ class OperationsIT {
         assertThat(backup).isDirectory();
         assertThat(backup).hasParent(keysOf(unrestricted).resolve("backups"));
         assertThat(backup.getFileName().toString()).matches("\\d{8}T\\d{6}Z.*");
-        assertThat(permissions(backup)).isEqualTo("rwx------");
-        assertThat(permissions(backup.resolve("node.key"))).isEqualTo("rw-------");
+        assertMode(backup, "rwx------");
+        assertMode(backup.resolve("node.key"), "rw-------");
         assertThat(backup.resolve("node.key")).hasBinaryContent(oldKey);
         assertThat(rotation.at("/fingerprint").asString())
                 .matches("[0-9a-f]{64}")
@@ -175,9 +172,5 @@ class OperationsIT {
 
     private static Path keysOf(NodeProcess node) {
         return directory.resolve(node.node().dataDir()).resolve("keys");
-    }
-
-    private static String permissions(Path path) throws IOException {
-        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 }

@@ -3,6 +3,8 @@ package io.barrel.p2p.sample;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,8 +17,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The README's commands: nothing is configured. */
@@ -76,7 +76,7 @@ class SameCommandIT {
     }
 
     @Test
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
+    @Requires(HostFeature.PROC_FILE_SYSTEM)
     void takenPortLeadsToTheNextAndNoOtherIsOpened() throws IOException {
         int first = FreePortsTests.unused();
         try (ServerSocket another = new ServerSocket(first + 1, 1, InetAddress.getLoopbackAddress())) {

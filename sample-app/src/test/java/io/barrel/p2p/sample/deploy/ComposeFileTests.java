@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barrel.p2p.discovery.Contact;
 import io.barrel.p2p.discovery.StaticDiscovery;
 import io.barrel.p2p.sample.deploy.ComposeFile.Mount;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ class ComposeFileTests {
             assertThat(WrittenPaths.of(image))
                     .allMatch(path -> writable.stream().anyMatch(path::startsWith));
             assertThat(tmpfs)
-                    .filteredOn(mount -> mount.startsWith(WrittenPaths.nativeLibrary(image) + ":"))
+                    .filteredOn(mount -> mount.startsWith(inContainer(WrittenPaths.nativeLibrary(image)) + ":"))
                     .singleElement()
                     .satisfies(mount -> assertThat(mount.split("[:,]", -1))
                             .as("else the native library cannot be loaded")
@@ -96,8 +97,7 @@ class ComposeFileTests {
             assertThat(compose.mounts(node))
                     .filteredOn(Mount::isVolume)
                     .singleElement()
-                    .satisfies(mount -> assertThat(image.words("VOLUME"))
-                            .containsExactly(mount.target().toString()));
+                    .satisfies(mount -> assertThat(image.words("VOLUME")).containsExactly(inContainer(mount.target())));
         }
     }
 
@@ -146,9 +146,7 @@ class ComposeFileTests {
                     .containsEntry("BARREL_P2P_NODENAME", node + "@" + node)
                     .containsEntry("BARREL_P2P_ADVERTISEADDRESS", node)
                     .containsEntry("BARREL_P2P_DISCOVERY_BACKENDS", "static")
-                    .containsEntry(
-                            "BARREL_P2P_DISCOVERY_STATIC_FILE",
-                            topology.target().toString());
+                    .containsEntry("BARREL_P2P_DISCOVERY_STATIC_FILE", inContainer(topology.target()));
             assertThat(compose.mounts(node)).contains(topology);
         });
     }
@@ -202,6 +200,10 @@ class ComposeFileTests {
         assertThat(source.path("url").asString()).isEqualTo("http://prometheus:" + OTHERS.get("prometheus"));
         assertThat(mounted("grafana", provider.at("/options/path").asString() + "/barrel-p2p.json"))
                 .isEqualTo(DeployFiles.DEPLOY.resolve("grafana/barrel-p2p.json"));
+    }
+
+    private static String inContainer(Path path) {
+        return path.toString().replace(File.separatorChar, '/');
     }
 
     private Path mounted(String service, String target) {

@@ -1,5 +1,7 @@
 package io.barrel.p2p.internal.io.discovery;
 
+import static io.barrel.testsupport.FileModes.assertMode;
+import static io.barrel.testsupport.FileModes.setMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -9,12 +11,14 @@ import io.barrel.p2p.discovery.FileDiscovery;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.Peer;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.LogCapture;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -100,12 +104,12 @@ class FileDiscoveryTests {
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void permissionsOfAnExistingDirectoryStay() throws IOException {
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        setMode(directory, "rwx------");
         new FileDiscovery(directory).announce(A);
 
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)))
-                .isEqualTo("rwx------");
+        assertMode(directory, "rwx------");
     }
 
     @Test
@@ -253,6 +257,7 @@ class FileDiscoveryTests {
     }
 
     @Test
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void hostileFilesAreHarmless() throws IOException {
         Random random = new Random(7);
         for (int i = 0; i < 50; i++) {
@@ -275,6 +280,7 @@ class FileDiscoveryTests {
     }
 
     @Test
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void linkPlantedUnderTheTemporaryNameIsNotFollowed() throws IOException {
         Path victim = Files.writeString(directory.resolve("victim"), "precious");
         Files.createSymbolicLink(directory.resolve(".a@h1.endpoint.tmp"), victim);

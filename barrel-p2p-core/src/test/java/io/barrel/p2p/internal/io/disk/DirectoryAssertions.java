@@ -1,11 +1,11 @@
 package io.barrel.p2p.internal.io.disk;
 
+import static io.barrel.testsupport.FileModes.assertMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,13 +20,9 @@ public final class DirectoryAssertions {
         }
     }
 
-    public static String mode(Path path) throws IOException {
-        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
-    }
-
     public static void assertNothingIsOpenToOthers(Path directory) throws IOException {
         for (Path path : tree(directory)) {
-            assertThat(mode(path)).as(path.toString()).isEqualTo(Files.isDirectory(path) ? "rwx------" : "rw-------");
+            assertMode(path, Files.isDirectory(path) ? "rwx------" : "rw-------");
         }
     }
 

@@ -1,15 +1,17 @@
 package io.barrel.p2p.internal.io.disk;
 
-import static io.barrel.p2p.internal.io.disk.DirectoryAssertions.mode;
+import static io.barrel.testsupport.FileModes.assertMode;
+import static io.barrel.testsupport.FileModes.setMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,19 +26,21 @@ class SecureFilesTests {
     void directoriesAreMadeWithTheirParentsForTheOwnerOnly() throws IOException {
         files.openDirectory(root.resolve("a/b/c"));
         for (String made : new String[] {"a", "a/b", "a/b/c"}) {
-            assertThat(mode(root.resolve(made))).isEqualTo("rwx------");
+            assertMode(root.resolve(made), "rwx------");
         }
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void aDirectoryOpenToOthersIsClosedToThem() throws IOException {
         Path directory = Files.createDirectory(root.resolve("open"));
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-x--x"));
+        setMode(directory, "rwxr-x--x");
         files.openDirectory(directory);
-        assertThat(mode(directory)).isEqualTo("rwx------");
+        assertMode(directory, "rwx------");
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void aSharedDirectoryIsRefusedAndLeftAsItIs() throws IOException {
         Path directory = Files.createDirectory(root.resolve("shared"));
         Files.setAttribute(directory, "unix:mode", 01777);
@@ -44,7 +48,7 @@ class SecureFilesTests {
                 catchThrowableOfType(NodeStartException.class, () -> files.openDirectory(directory));
         assertThat(refused.kind()).isEqualTo(Kind.TOO_PERMISSIVE);
         assertThat(refused).hasMessageContaining(directory.toString()).hasMessageContaining("sticky");
-        assertThat(mode(directory)).isEqualTo("rwxrwxrwx");
+        assertMode(directory, "rwxrwxrwx");
     }
 
     @Test
@@ -64,7 +68,7 @@ class SecureFilesTests {
         files.write(file, new byte[] {1, 2, 3});
         files.write(file, new byte[] {4});
         assertThat(file).hasBinaryContent(new byte[] {4});
-        assertThat(mode(file)).isEqualTo("rw-------");
+        assertMode(file, "rw-------");
         assertThat(DirectoryAssertions.tree(root)).hasSize(2);
     }
 
@@ -91,6 +95,7 @@ class SecureFilesTests {
     }
 
     @Test
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void aDirectoryOrADanglingLinkIsNoMissingFile() throws IOException {
         Path link = Files.createSymbolicLink(root.resolve("link"), root.resolve("nowhere"));
         for (Path path : new Path[] {root, link}) {
@@ -100,27 +105,29 @@ class SecureFilesTests {
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void aSecretOpenToOthersIsRefusedWithTheCommandThatMendsIt() throws IOException {
         Path file = root.resolve("it's.key");
         files.write(file, new byte[32]);
         for (String open : new String[] {"rw-r-----", "rw----r--", "rw--w----"}) {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(open));
+            setMode(file, open);
             NodeStartException refused =
                     catchThrowableOfType(NodeStartException.class, () -> files.readSecret(file, 32));
             assertThat(refused.kind()).isEqualTo(Kind.TOO_PERMISSIVE);
             assertThat(refused.remedy()).startsWith("Run: chmod 600 '" + root + "/it'\\''s.key'");
         }
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        setMode(file, "rw-r-----");
         assertThat(catchThrowableOfType(NodeStartException.class, () -> files.readSecret(file, 32)))
                 .hasMessage("The secret file " + file + " is open to others: its mode is 0640.");
         assertThat(files.read(file, 32)).isPresent();
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void aReadOnlySecretIsFine() throws IOException {
         Path file = root.resolve("node.key");
         files.write(file, new byte[32]);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
+        setMode(file, "r--------");
         assertThat(files.readSecret(file, 32)).isPresent();
     }
 
@@ -131,7 +138,7 @@ class SecureFilesTests {
         Path file = root.resolve("keys/node.key");
         windows.write(file, new byte[] {1});
         windows.write(file, new byte[] {2});
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
+        setMode(file, "rw-rw-rw-");
         assertThat(windows.readSecret(file, 1)).hasValue(new byte[] {2});
     }
 }

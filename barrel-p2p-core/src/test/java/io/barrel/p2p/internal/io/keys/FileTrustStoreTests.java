@@ -22,6 +22,8 @@ import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.security.TrustStoreFullException;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -291,6 +293,7 @@ class FileTrustStoreTests {
     }
 
     @Test
+    @Requires(HostFeature.CASE_SENSITIVE_FILE_NAMES)
     void aFileCopiedByHandIsAnOperatorsPin() throws IOException {
         open(0).pin(ORDERS, key(1), Pin.Source.TOFU);
         Files.write(trusted.resolve("billing@host-2.pub"), key(2).bytes());

@@ -1,15 +1,13 @@
 package io.barrel.p2p.internal.io.keys;
 
 import static io.barrel.p2p.internal.io.disk.DirectoryAssertions.assertNothingIsOpenToOthers;
+import static io.barrel.testsupport.FileModes.setMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.barrel.p2p.error.InvalidConfigurationException;
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.error.NodeStartException.Kind;
@@ -24,13 +22,15 @@ import io.barrel.p2p.security.NodeCertificate;
 import io.barrel.p2p.security.PublicKey;
 import io.barrel.p2p.security.RotationResult;
 import io.barrel.p2p.wire.NodeId;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.LogCapture;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,7 +43,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 class NodeKeysTests {
 
@@ -224,14 +223,11 @@ class NodeKeysTests {
     @Test
     void aRotationIsLoggedWithItsFingerprintAndNoSecret() throws IOException {
         NodeKeys keys = open();
-        Logger logger = (Logger) LoggerFactory.getLogger("io.barrel.p2p.security.NodeKeys");
-        ListAppender<ILoggingEvent> appender = new ListAppender<>();
-        appender.start();
-        logger.addAppender(appender);
+        LogCapture log = new LogCapture("io.barrel.p2p.security.NodeKeys");
         RotationResult result = keys.rotateIdentity();
-        logger.detachAppender(appender);
+        log.close();
         String secret = HexFormat.of().formatHex(Files.readAllBytes(keyDir.resolve("node.key")));
-        assertThat(appender.list).singleElement().satisfies(event -> {
+        assertThat(log.events()).singleElement().satisfies(event -> {
             assertThat(event.getFormattedMessage()).isEqualTo("Rotated the identity");
             assertThat(event.getKeyValuePairs().toString())
                     .contains("fingerprint=\"" + result.fingerprint() + "\"")
@@ -319,16 +315,17 @@ class NodeKeysTests {
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void aSecretOpenToOthersIsRefused() throws IOException {
         open();
         for (Path directory : List.of(keyDir, certDir)) {
             Path file = directory.resolve("node.key");
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+            setMode(file, "rw-r--r--");
             refuses(
                     Kind.TOO_PERMISSIVE,
                     "The secret file " + file + " is open to others: its mode is 0644",
                     "chmod 600 '" + file + "'");
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            setMode(file, "rw-------");
         }
     }
 

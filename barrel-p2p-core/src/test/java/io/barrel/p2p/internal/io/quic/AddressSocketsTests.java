@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.barrel.p2p.internal.io.link.TransportConfig;
 import io.barrel.p2p.transport.LinkConfig;
 import io.barrel.p2p.transport.PathConfig;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -26,11 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** Linux has all of 127.0.0.0/8, so that addresses can come and go without touching an interface. */
-@EnabledOnOs(OS.LINUX)
+@Requires(HostFeature.SHARED_UDP_PORTS)
 class AddressSocketsTests {
 
     private static final int FEW_MILLIS = 50;

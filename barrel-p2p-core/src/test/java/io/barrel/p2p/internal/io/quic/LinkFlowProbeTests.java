@@ -3,9 +3,13 @@ package io.barrel.p2p.internal.io.quic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.epoll.Epoll;
 import io.netty.channel.socket.DatagramPacket;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -18,12 +22,10 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@EnabledOnOs(OS.LINUX)
+@Requires(HostFeature.SHARED_UDP_PORTS)
 class LinkFlowProbeTests {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
@@ -33,6 +35,7 @@ class LinkFlowProbeTests {
     @ParameterizedTest
     @CsvSource({"EPOLL, 0.0.0.0", "EPOLL, 127.0.0.1", "JDK, 0.0.0.0", "JDK, 127.0.0.1"})
     void probeUsesThePortOfTheNodeAndIsRefusedOnlyByItsOwnPeer(SocketKind kind, String address) throws Exception {
+        assumeTrue(kind == SocketKind.JDK || Epoll.isAvailable());
         UdpSocket udp = UdpSocket.bind(AddressSocketsTests.config(address), kind);
         InetSocketAddress node = new InetSocketAddress(LOOPBACK, udp.address().getPort());
         try (DatagramChannel running = peer();

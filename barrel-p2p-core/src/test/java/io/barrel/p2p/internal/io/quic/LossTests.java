@@ -10,6 +10,8 @@ import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.internal.io.link.LinkEnd;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -215,6 +217,7 @@ class LossTests {
     }
 
     @Test
+    @Requires(HostFeature.PROC_FILE_SYSTEM)
     void cancelledDialsLeaveNothingOpen() throws SocketException {
         try (TransportTestNode a = TransportTestNode.start("a");
                 DatagramSocket unresponsive = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {

@@ -3,6 +3,8 @@ package io.barrel.p2p.internal.io.quic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +16,7 @@ import org.junit.jupiter.api.Test;
 class PortProbeTests {
 
     @Test
+    @Requires(HostFeature.ICMP_PORT_UNREACHABLE)
     void portIsRefusedOnlyWhenItsSocketIsClosed() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         PortProbe probe;

@@ -16,6 +16,8 @@ import io.barrel.p2p.transport.LinkConfig;
 import io.barrel.p2p.transport.PathConfig;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -194,6 +196,7 @@ class QuicTransportTests {
     }
 
     @Test
+    @Requires(HostFeature.PROC_FILE_SYSTEM)
     void dialledAndAcceptedLinksShareOneUdpSocket() {
         try (TransportTestNode b = TransportTestNode.start("b");
                 TransportTestNode c = TransportTestNode.start("c")) {
@@ -210,6 +213,7 @@ class QuicTransportTests {
     }
 
     @Test
+    @Requires(HostFeature.PROC_FILE_SYSTEM)
     void closeSaysGoodbyeAndLeavesNoThreadAndNoSocket() {
         int before = FileDescriptors.udpSockets();
         try (TransportTestNode b = TransportTestNode.start("b")) {
@@ -230,6 +234,7 @@ class QuicTransportTests {
     }
 
     @Test
+    @Requires(HostFeature.IPV6_LOOPBACK)
     void wildcardSocketIsDialledByNameAndByIpv6() {
         try (TransportTestNode a =
                         TransportTestNode.named("a").bindAddress("::").start();
@@ -263,6 +268,7 @@ class QuicTransportTests {
     }
 
     @Test
+    @Requires(HostFeature.PROC_FILE_SYSTEM)
     void portInUseIsNamedWithARemedy() {
         try (TransportTestNode a = TransportTestNode.start("a")) {
             TestCertificate own = TestCertificate.fresh();

@@ -8,14 +8,14 @@ import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.base.framing.Protocols;
 import io.barrel.p2p.internal.io.link.Link;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host that has further addresses, as Linux has all of 127.0.0.0/8. */
-@EnabledOnOs(OS.LINUX)
+@Requires(HostFeature.SHARED_UDP_PORTS)
 class SecondAddressTests {
 
     @ParameterizedTest

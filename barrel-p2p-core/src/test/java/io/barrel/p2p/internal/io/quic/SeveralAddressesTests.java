@@ -7,13 +7,13 @@ import io.barrel.p2p.internal.io.link.DialFailure;
 import io.barrel.p2p.wire.AuthFailure;
 import io.barrel.p2p.wire.NodeId;
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.net.InetAddress;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /** A name with several addresses; Linux has all of 127.0.0.0/8. */
-@EnabledOnOs(OS.LINUX)
+@Requires(HostFeature.LOOPBACK_RANGE)
 class SeveralAddressesTests {
 
     private static TransportTestNode dialler(String... addresses) {

@@ -1,6 +1,7 @@
 package io.barrel.p2p.internal.io.quic;
 
 import io.barrel.p2p.wire.PeerAddress;
+import io.barrel.testsupport.HostFeature;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,9 +39,8 @@ final class Spoofers implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             DatagramChannel socket = DatagramChannel.open();
             socket.configureBlocking(false);
-            // All of 127.0.0.0/8 is this host on Linux, elsewhere one address is.
-            boolean linux = System.getProperty("os.name").equals("Linux");
-            byte[] address = {127, 0, (byte) (linux ? i : 0), (byte) (linux ? 2 + i : 1)};
+            boolean many = HostFeature.LOOPBACK_RANGE.isPresent();
+            byte[] address = {127, 0, (byte) (many ? i : 0), (byte) (many ? 2 + i : 1)};
             socket.bind(new InetSocketAddress(InetAddress.getByAddress(address), 0));
             sockets.add(socket);
         }

@@ -5,6 +5,7 @@ import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static io.barrel.p2p.internal.io.storage.TestEntries.remove;
 import static io.barrel.p2p.internal.io.storage.TestEntries.tombstone;
+import static io.barrel.testsupport.FileModes.assertMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -16,7 +17,6 @@ import io.barrel.p2p.store.StoreStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -110,10 +110,7 @@ class ArchiveTests {
         }
         assertThat(files).doesNotHaveDuplicates().allMatch(Files::exists);
         assertThat(files.get(0)).hasFileName("set-aside-20260102T030405Z.db");
-        if (Files.getFileStore(directory).supportsFileAttributeView("posix")) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(files.get(0))))
-                    .isEqualTo("rw-------");
-        }
+        assertMode(files.get(0), "rw-------");
         assertThat(read()).isEmpty();
         Files.move(files.get(7), directory.resolve(SqliteStore.FILE));
         assertThat(read()).containsExactly(entry("a", 7, "value"));

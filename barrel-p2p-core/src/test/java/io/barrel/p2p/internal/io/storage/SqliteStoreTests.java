@@ -4,20 +4,23 @@ import static io.barrel.p2p.internal.io.storage.TestEntries.STATE_NAME;
 import static io.barrel.p2p.internal.io.storage.TestEntries.entry;
 import static io.barrel.p2p.internal.io.storage.TestEntries.keep;
 import static io.barrel.p2p.internal.io.storage.TestEntries.remove;
+import static io.barrel.testsupport.FileModes.assertMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barrel.p2p.error.NodeStartException;
 import io.barrel.p2p.internal.io.disk.FastTempDir;
 import io.barrel.p2p.internal.io.disk.SecureFiles;
 import io.barrel.p2p.internal.node.NodeOutput;
 import io.barrel.p2p.internal.protocol.replica.ReplicaEntry;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Instant;
@@ -31,8 +34,6 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a database gives back, whatever happens to its file. */
@@ -44,7 +45,7 @@ class SqliteStoreTests {
     Path base;
 
     private Path directory() {
-        return base.resolve("what? a store%20");
+        return base.resolve(HostFeature.QUESTION_MARKS_IN_FILE_NAMES.isPresent() ? "what? a store%20" : "a store%20");
     }
 
     private Path file() {
@@ -95,12 +96,8 @@ class SqliteStoreTests {
         assertThat(content.entries().get(STATE_NAME)).containsExactlyInAnyOrder(entry("a", 2, "two"), tombstone);
         assertThat(content.entries().get("other part")).containsExactly(entry("a", 5, "five"));
         assertThat(files()).containsExactly(SqliteStore.FILE);
-        if (Files.getFileStore(base).supportsFileAttributeView("posix")) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
-                    .isEqualTo("rw-------");
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory())))
-                    .isEqualTo("rwx------");
-        }
+        assertMode(file(), "rw-------");
+        assertMode(directory(), "rwx------");
     }
 
     @Test
@@ -227,6 +224,7 @@ class SqliteStoreTests {
     }
 
     @Test
+    @Requires(HostFeature.DELETION_OF_OPEN_FILES)
     void fileThatIsGoneWhileTheNodeRunsIsNoticed() throws IOException {
         SqliteStore store = store();
         store.write(List.of(keep("a", 1, "one")));
@@ -254,6 +252,7 @@ class SqliteStoreTests {
     }
 
     @Test
+    @Requires(HostFeature.DELETION_OF_OPEN_FILES)
     void entriesOfAFileThatReplacesTheOwnOneDoNotComeBack() throws IOException {
         write(keep("removed", 1, "one"));
         Path backup = Files.move(file(), base.resolve("backup"));
@@ -409,7 +408,7 @@ class SqliteStoreTests {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @Requires(HostFeature.DELETION_OF_OPEN_FILES)
     void logThatIsDeletedWhileTheStoreIsOpenLosesNothing() throws IOException {
         SqliteStore store = store();
         store.write(List.of(keep("a", 1, "one")));
@@ -423,8 +422,9 @@ class SqliteStoreTests {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @Requires(HostFeature.SYMBOLIC_LINKS)
     void logOfALinkedFileIsBounded() throws IOException {
+        assumeTrue(HostFeature.POSIX_MODES.isPresent(), "only the POSIX build of SQLite resolves links");
         write(keep("a", 1, "one"));
         Files.createSymbolicLink(file(), Files.move(file(), base.resolve("moved.db")));
         SqliteStore store = store();

@@ -1,5 +1,6 @@
 package io.barrel.p2p.spring.boot.actuate;
 
+import static io.barrel.testsupport.FileModes.assertMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -13,7 +14,6 @@ import java.net.InetAddress;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -74,9 +74,9 @@ class NodeOperationsTests {
 
         Path backup = Path.of(rotation.path("backupDir").asString());
         assertThat(backup.getParent()).isEqualTo(data().resolve("keys/backups"));
-        assertThat(mode(backup)).isEqualTo("rwx------");
-        assertThat(mode(backup.resolve("node.key"))).isEqualTo("rw-------");
-        assertThat(mode(backup.resolve("node.pub"))).isEqualTo("rw-------");
+        assertMode(backup, "rwx------");
+        assertMode(backup.resolve("node.key"), "rw-------");
+        assertMode(backup.resolve("node.pub"), "rw-------");
         assertThat(backup.resolve("node.key")).hasBinaryContent(oldKey);
         assertThat(backup.resolve("node.pub")).hasBinaryContent(oldPublic);
         assertThat(Path.of(rotation.path("keyFile").asString())).isEqualTo(data().resolve("keys/node.key"));
@@ -206,10 +206,6 @@ class NodeOperationsTests {
 
     private String certificate() {
         return node().json("/p2p/auth").path("certificate").path("fingerprint").asString();
-    }
-
-    private static String mode(Path path) throws IOException {
-        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
 
     private NodeApplication node() {

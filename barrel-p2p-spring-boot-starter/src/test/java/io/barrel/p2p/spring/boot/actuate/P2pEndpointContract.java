@@ -15,6 +15,7 @@ import io.barrel.p2p.security.TrustStoreFullException;
 import io.barrel.p2p.service.ServiceInstance;
 import io.barrel.p2p.spring.boot.MockNode;
 import io.barrel.p2p.wire.MalformedInputException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -285,10 +286,11 @@ abstract class P2pEndpointContract extends EndpointOverHttp {
     @ValueSource(strings = "{}")
     void rotationTakesNoBodyOrAnEmptyObject(@Nullable String body) {
         unrestricted = true;
+        String separator = File.separator.replace("\\", "\\\\");
 
         assertJson(post("/rotate/identity", body), """
                 {"keyFile": "/data/node.key", "certFile": "/data/node.pub", "backupDir": "/data/backups/1",
-                 "fingerprint": "cafe", "restartRequired": false}""");
+                 "fingerprint": "cafe", "restartRequired": false}""".replace("/", separator));
         assertThat(post("/rotate/certificate", body).body()).contains("\"restartRequired\":false");
         assertThat(audited)
                 .containsExactly(

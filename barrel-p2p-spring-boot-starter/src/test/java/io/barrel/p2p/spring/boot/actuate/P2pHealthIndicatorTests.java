@@ -219,7 +219,8 @@ class P2pHealthIndicatorTests {
         assertThat(health(MockNode.in(NodeState.JOINED), 0).getDetails())
                 .hasToString("{state=joined, activePeers=1, passivePeers=1, minimumPeers=0,"
                         + " members={alive=1, suspect=0, dead=1, left=0},"
-                        + " sync={state=synchronized, progress=1.0, horizon=2025-12-23T03:04:05Z}, dataDir=/data}");
+                        + " sync={state=synchronized, progress=1.0, horizon=2025-12-23T03:04:05Z}, dataDir="
+                        + Path.of("/data") + "}");
     }
 
     @Test

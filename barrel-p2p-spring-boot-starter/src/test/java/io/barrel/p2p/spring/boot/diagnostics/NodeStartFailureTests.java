@@ -1,18 +1,20 @@
 package io.barrel.p2p.spring.boot.diagnostics;
 
+import static io.barrel.testsupport.FileModes.setMode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.engine.NodeInfo;
 import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -70,10 +72,11 @@ class NodeStartFailureTests {
     }
 
     @Test
+    @Requires(HostFeature.POSIX_MODES)
     void keyThatOthersMayRead(CapturedOutput output) throws IOException {
         String fingerprint = start().fingerprint();
         Path key = directory.resolve("keys/node.key");
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+        setMode(key, "rw-r--r--");
 
         assertFails();
 
@@ -82,7 +85,7 @@ class NodeStartFailureTests {
                         + " is open to others: its mode is 0644.")
                 .contains("Run: chmod 600 ")
                 .contains(key.toString());
-        Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-------"));
+        setMode(key, "rw-------");
         assertThat(start().fingerprint()).isEqualTo(fingerprint);
     }
 

@@ -1,11 +1,12 @@
 package io.barrel.p2p.spring.boot.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.barrel.p2p.schedule.Recurrence;
 import io.barrel.p2p.spring.boot.NodeApplication;
+import io.barrel.testsupport.HostFeature;
+import io.barrel.testsupport.Requires;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -19,11 +20,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Holds the files that docs/how-to/secrets.md lists, and their modes, against those of a running node, and runs its commands. */
+@Requires(HostFeature.POSIX_MODES)
 class SecretsPageTests {
 
     private static final String PAGE = "how-to/secrets.md";
@@ -34,13 +35,6 @@ class SecretsPageTests {
 
     @TempDir
     private Path directory;
-
-    @BeforeEach
-    void needsModes() {
-        assumeThat(FileSystems.getDefault().supportedFileAttributeViews())
-                .as("modes of files")
-                .contains("posix");
-    }
 
     @Test
     void filesAndModesAreThoseOfARunningNode() throws IOException {

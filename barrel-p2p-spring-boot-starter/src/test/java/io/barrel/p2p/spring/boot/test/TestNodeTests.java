@@ -205,7 +205,7 @@ class TestNodeTests {
             assertThat(context.getBeanProvider(BarrelP2p.class).getIfAvailable())
                     .isNull();
             assertThat(context.getEnvironment().getProperty("barrel.p2p.data-dir"))
-                    .isEqualTo(DATA.toString());
+                    .isEqualTo("target/of-the-application");
         });
 
         assertThat(output).doesNotContain("is ignored");
