@@ -1,7 +1,6 @@
 package io.barrel.p2p.replacement;
 
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -9,7 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The smallest form of {@link Replacements}. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no SIGTERM")
-@Tag("pre-release")
 class ReplacementIT {
 
     @Test

@@ -11,15 +11,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left of a cluster of which each process is killed at the same moment, again and again: what it had on disk. */
-@Tag("pre-release")
 class RestartOfAllIT {
 
-    private static final int KILLS = Integer.getInteger("faults.restarts", 5);
+    /** The profile pre-release sets five. */
+    private static final int KILLS = Integer.getInteger("faults.restarts", 1);
+
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int WRITERS = 8;

@@ -43,13 +43,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** A crash between any two steps leaves the old or the new pair, never a mix, a permissive file or a leftover. */
-@Tag("pre-release")
+@Tag("long")
 class RotationCrashTests {
 
     private static final Clock CLOCK = Clock.fixed(Instant.parse("2026-03-01T12:00:00Z"), ZoneOffset.UTC);
     private static final NodeId NODE = NodeId.of("orders@host-1");
     private static final SecureRandom RANDOM = new SecureRandom();
-    private static final int SEEDS = 10;
 
     @TempDir(factory = FastTempDir.class)
     Path root;
@@ -204,8 +203,19 @@ class RotationCrashTests {
     @ParameterizedTest
     @EnumSource
     void aPowerFailureDuringARotationLeavesTheOldOrTheNewPair(Rotation rotation) throws IOException {
+        losePowerAtEachStep(rotation, 2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("pre-release")
+    void manyPowerFailuresLeaveTheOldOrTheNewPair(Rotation rotation) throws IOException {
+        losePowerAtEachStep(rotation, 10);
+    }
+
+    private void losePowerAtEachStep(Rotation rotation, int seeds) throws IOException {
         List<Boolean> renewed = new ArrayList<>();
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             for (int step = 0; ; step++) {
                 Path data = fresh();
                 Fingerprints before = rotateUntilDeath(data, rotation, step, Death.POWER_LOST, seed * 1000 + step);
@@ -220,6 +230,7 @@ class RotationCrashTests {
 
     @ParameterizedTest
     @EnumSource(names = {"IDENTITY", "CERTIFICATE"})
+    @Tag("pre-release")
     void aCrashDuringRecoveryIsRecoveredFrom(Rotation rotation) throws IOException {
         AtomicInteger deaths = new AtomicInteger();
         for (Death death : List.of(Death.KILLED, Death.POWER_LOST)) {

@@ -17,14 +17,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Three processes write to a map while the disk of the first one fails for ten seconds, or permanently. Shows the results that the writers get, and checks that nothing is
- * missing that was stored. Not part of the build, because other work on the machine is part of the figures (docs/evidence/store.md).
+ * Three processes write to a map while the disk of the first one fails, for a while or permanently. Prints the results
+ * that the writers get (docs/evidence/store.md), and checks that nothing is missing that was stored.
  */
-class DiskFaults {
+class DiskFaultsIT {
 
     private static final List<Integer> ALL = List.of(1, 2, 3);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final Duration LASTING = Duration.ofSeconds(10);
+
+    /** The time before, during and after the fault. The profile pre-release sets ten seconds. */
+    private static final Duration LASTING = Duration.ofSeconds(Long.getLong("faults.seconds", 1));
 
     private enum Fault {
         FULL,
@@ -65,13 +67,18 @@ class DiskFaults {
             cluster.awaitSound();
             List<NodeProcess> nodes = cluster.running();
             nodes.forEach(node -> node.request("write " + node.name().name() + " 4", "writing"));
+            awaitEvent(nodes.get(0), "stored", 0);
             ProcessCluster.pass(LASTING);
             long begin = System.currentTimeMillis();
             fault.begin(disk);
             ProcessCluster.pass(LASTING);
+            if (fault != Fault.STANDS_STILL) {
+                awaitEvent(nodes.get(0), "failed", begin);
+            }
             long end = System.currentTimeMillis();
             fault.end(disk);
             ProcessCluster.pass(LASTING);
+            awaitEvent(nodes.get(fault.passes() ? 0 : 1), "stored", end);
             String row = "| " + fault + " | " + summarize(nodes.get(0), begin, end) + " | "
                     + summarize(nodes.get(1), begin, end) + " | "
                     + (fault.passes() ? summarize(nodes.get(0), end, Long.MAX_VALUE) : "") + " |";
@@ -86,6 +93,12 @@ class DiskFaults {
             System.out.println(row + " " + stored.count() + " stored, none missing |");
             Files.writeString(logs.resolve("row.md"), row);
         }
+    }
+
+    private static void awaitEvent(NodeProcess node, String type, long sinceMillis) {
+        await().atMost(TIMEOUT)
+                .until(() -> node.events().stream()
+                        .anyMatch(event -> event.type().equals(type) && event.epochMillis() >= sinceMillis));
     }
 
     /** The first node cannot start without its disk. It is paused, so that the others have only what is on theirs. */
